@@ -27,6 +27,7 @@ final class NewsOfTasks {
               web:
                 image: %s
                 stop_grace_period: 1s
+                x-drain: 0s
                 ports: ["8080:80"]
                 deploy: {replicas: 1, placement: {max_replicas_per_node: 1}}
             """.formatted(TestImages.HEALTH);

@@ -200,11 +200,16 @@ public final class Worker implements AutoCloseable {
             // One that ended just now has said so before it was waited for.
             unwanted.keySet().forEach(task -> look(task.task().value()));
         }
+        boolean sameNetworks = tools.networks().wants(picture.networks());
         take(picture, Immutable.emptyMap(), true, !first);
         if (picture.revision().compareTo(newest) > 0) {
             newest = picture.revision();
         }
-        sweeper.sweepSoon();
+        if (complete || !sameNetworks) {
+            sweeper.sweepSoon();
+        } else {
+            sweeper.sweepLater();
+        }
     }
 
     /** Takes these logins in the place of all earlier ones; before {@link #follow} of the picture that they came with. */

@@ -60,6 +60,9 @@ public final class AgentLimits {
     /** How long a task without a health check is kept out of service for that: slow programs start in less. */
     public static final Duration LISTEN_PATIENCE = Duration.ofSeconds(30);
 
+    /** After a change that leaves nothing behind, so long passes until the node looks for what belongs to nobody. */
+    public static final Duration SWEEP_LATER = Duration.ofSeconds(10);
+
     /** Containers of one engine that are made or started at one time; more make each slower. */
     public static final int STARTS_IN_FLIGHT = 4;
 

@@ -216,13 +216,11 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         }
     }
 
-    /** Networks of containers that are not ours come and go as well. */
-    private synchronized void restore() {
+    /** Not under this object's lock: no picture waits for the look at the firewall. */
+    private void restore() {
         try {
             firewall.check();
-            guests.lookAgain();
-            latest.ifPresent(lost::look);
-            var _ = latest.isEmpty() || filter(latest.get(), new ServedPorts(OwnNode.of(latest.get())));
+            filterAgain();
             restoreTrouble = "";
         } catch (IOException failure) {
             var words = String.valueOf(failure.getMessage());
@@ -231,6 +229,13 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
                 restoreTrouble = words;
             }
         }
+    }
+
+    /** Networks of containers that are not ours come and go as well. */
+    private synchronized void filterAgain() {
+        guests.lookAgain();
+        latest.ifPresent(lost::look);
+        var _ = latest.isEmpty() || filter(latest.get(), new ServedPorts(OwnNode.of(latest.get())));
     }
 
     /** Where the firewall leads port 53 there, a service can publish that port. */

@@ -24,6 +24,10 @@ public final class Firewall {
 
     private final String name;
     private final boolean wanted;
+
+    /** Keeps {@link #check} from putting back what {@link #remove} takes away. Taken before this object's own lock. */
+    private final Object upkeep = new Object();
+
     private Optional<Parts> parts = Optional.empty();
     private Optional<NodeRules> before = Optional.empty();
     private Optional<Forwarding> forwarding = Optional.empty();
@@ -101,20 +105,19 @@ public final class Firewall {
     /** Which connections from outside can pass the engine's firewall to a task. */
     public synchronized Forwarding forwarding() {
         if (forwarding.isEmpty() && isThere()) {
-            accept();
+            forwarding = Optional.of(accept(parts.orElseThrow(), Optional.empty()));
         }
         return forwarding.orElse(Forwarding.NONE);
     }
 
-    private void accept() {
-        var own = parts.orElseThrow();
-        var now = new ForwardingLook(() -> forwarding(own), ForwardingLook.PAUSE).look(forwarding);
-        if (now == Forwarding.NONE && !forwarding.equals(Optional.of(now))) {
+    private static Forwarding accept(Parts own, Optional<Forwarding> known) {
+        var now = new ForwardingLook(() -> forwarding(own), ForwardingLook.PAUSE).look(known);
+        if (now == Forwarding.NONE && !known.equals(Optional.of(now))) {
             LOG.info(
                     "the engine's firewall lets the kernel lead no connection to its containers: the daemon passes on what comes to"
                             + " published ports");
         }
-        forwarding = Optional.of(now);
+        return now;
     }
 
     private static Forwarding forwarding(Parts own) {
@@ -186,17 +189,36 @@ public final class Firewall {
         }
     }
 
-    /** Puts back what others have taken away. */
-    public synchronized void check() throws IOException {
-        if (parts.isPresent() && !first) {
-            accept();
-            parts.get().table().check();
-            parts.get().ipv6().check();
+    /**
+     * Puts back what others have taken away. That takes several programs, and seconds while an engine changes its own rules: changes are
+     * followed meanwhile.
+     */
+    public void check() throws IOException {
+        synchronized (upkeep) {
+            var own = inUse();
+            if (own.isPresent()) {
+                var now = accept(own.get(), Optional.of(forwarding()));
+                synchronized (this) {
+                    forwarding = Optional.of(now);
+                }
+                own.get().table().check();
+                own.get().ipv6().check();
+            }
         }
     }
 
+    private synchronized Optional<Parts> inUse() {
+        return first ? Optional.empty() : parts;
+    }
+
     /** The node is in no cluster any more. What other daemons of this machine need stays. */
-    public synchronized void remove() throws IOException {
+    public void remove() throws IOException {
+        synchronized (upkeep) {
+            removeParts();
+        }
+    }
+
+    private synchronized void removeParts() throws IOException {
         if (isThere()) {
             var own = parts.orElseThrow();
             own.table().remove();

@@ -47,8 +47,13 @@ public final class GuestNetworks {
 
     private static SortedSet<String> names() {
         var names = new TreeSet<String>();
-        try (var found = Files.newDirectoryStream(INTERFACES, "{docker,br-}*")) {
-            found.forEach(path -> names.add(String.valueOf(path.getFileName())));
+        try (var found = Files.newDirectoryStream(INTERFACES)) {
+            for (var path : found) {
+                var name = String.valueOf(path.getFileName());
+                if (name.startsWith("docker") || name.startsWith("br-")) {
+                    names.add(name);
+                }
+            }
         } catch (IOException unreadable) {
             return Collections.emptySortedSet();
         }

@@ -26,7 +26,7 @@ final class Ipv6Firewall {
      *
      * @return what the kernel remembers and the rules do not say any more, in the words of {@code conntrack}
      */
-    List<List<String>> follow(Ipv6Rules rules) throws IOException {
+    synchronized List<List<String>> follow(Ipv6Rules rules) throws IOException {
         if (before.bridges().isEmpty() && !rules.bridges().isEmpty()) {
             passes = accept.holdForwarded();
         }
@@ -69,7 +69,7 @@ final class Ipv6Firewall {
     }
 
     /** Puts back what others have taken away. */
-    void check() throws IOException {
+    synchronized void check() throws IOException {
         if (!before.bridges().isEmpty()) {
             passes = accept.holdForwarded();
             table.check();
@@ -77,7 +77,7 @@ final class Ipv6Firewall {
         }
     }
 
-    void remove() throws IOException {
+    synchronized void remove() throws IOException {
         table.remove();
         before = Ipv6Rules.NONE;
     }

@@ -113,9 +113,19 @@ final class KernelTable {
         }
     }
 
-    /** Puts back what somebody has taken away, such as {@code nft flush ruleset} does. */
-    synchronized void check() throws IOException {
-        if (held.isPresent() && !isWhole()) {
+    /** Puts back what somebody has taken away, such as {@code nft flush ruleset} does. For one thread at a time; no change waits for its look. */
+    void check() throws IOException {
+        if (isHeld() && !isWhole()) {
+            restore();
+        }
+    }
+
+    private synchronized boolean isHeld() {
+        return held.isPresent();
+    }
+
+    private synchronized void restore() throws IOException {
+        if (held.isPresent()) {
             LOG.warn("the table {} was changed by somebody else, and is made anew", table);
             held = Optional.empty();
             hold(wanted.orElseThrow());

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /** This node's interface on the way by which nodes pass on to each other what comes to published ports. */
 final class TransitDevice {
@@ -21,6 +22,9 @@ final class TransitDevice {
     private final HostProgram ip;
     private final HostProgram fdb;
     private Optional<Told> told = Optional.empty();
+
+    /** All of it is in the kernel, as long as {@link #told} is there. Most pictures bring the same. */
+    private Optional<Transit> followed = Optional.empty();
 
     /** What the kernel was told of this node, and of the others. */
     private record Told(Ipv4Address own, int port, int prefix, ForwardingEntries entries, ReturnRoutes routes) {
@@ -81,7 +85,12 @@ final class TransitDevice {
                         .allMatch(address -> address.getNetworkPrefixLength() == transit.prefix());
     }
 
-    void follow(Transit transit, String owner, int mtu) throws IOException {
+    /** {@code mtu}: asked only when the interface is made, for it takes a look at all interfaces of the machine. */
+    void follow(Transit transit, String owner, IntSupplier mtu) throws IOException {
+        if (told.isPresent() && followed.equals(Optional.of(transit)) && isOf(owner)) {
+            return;
+        }
+        followed = Optional.empty();
         if (told.filter(before -> before.isOf(transit)).isEmpty() && isOf(owner)) {
             told = Optional.empty();
             if (!fits(transit)) {
@@ -96,7 +105,7 @@ final class TransitDevice {
             ip.doAll(List.of(
                     "link add %s address %s type vxlan id %d dstport %d nolearning"
                             .formatted(NAME, HardwareAddress.of(transit.own()), Vxlan.TRANSIT, transit.port()),
-                    "link set %s mtu %d alias %s up".formatted(NAME, mtu, owner)));
+                    "link set %s mtu %d alias %s up".formatted(NAME, mtu.getAsInt(), owner)));
             told = Optional.empty();
         }
         if (told.isEmpty()) {
@@ -117,6 +126,7 @@ final class TransitDevice {
         }
         told.get().entries().set(others);
         told.get().routes().set(others.keys().toList());
+        followed = Optional.of(transit);
     }
 
     /** What comes from clients of other nodes is not on its way from where this node would answer them. */

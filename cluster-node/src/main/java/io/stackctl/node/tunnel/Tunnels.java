@@ -274,7 +274,7 @@ public final class Tunnels implements NetworkJoiner {
                     .follow(
                             picture.transit().get(),
                             node.value(),
-                            Math.max(Vxlan.LEAST_MTU, Underlay.mtu(address) - Vxlan.OVERHEAD));
+                            () -> Math.max(Vxlan.LEAST_MTU, Underlay.mtu(address) - Vxlan.OVERHEAD));
         }
     }
 

@@ -19,8 +19,9 @@ public final class KernelClock implements BootClock {
     /** To a hundredth of a second, rounded down. */
     @Override
     public Duration uptime() {
-        var seconds = read(UPTIME).split(" ", 2)[0];
-        return Duration.parse("PT" + seconds + "S");
+        var said = read(UPTIME);
+        long hundredths = Long.parseLong(said.substring(0, said.indexOf(' ')).replace(".", ""));
+        return Duration.ofMillis(10 * hundredths);
     }
 
     private static String read(Path file) {

@@ -7,9 +7,11 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.view.NetworkAssignment;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The engine's networks for the tasks of this node: there before the first container, gone after the last. */
 public final class Networks {
@@ -26,6 +28,11 @@ public final class Networks {
 
     public void want(SortedMap<NetworkId, NetworkAssignment> networks) {
         wanted = networks;
+    }
+
+    /** Whether these, and no others, are wanted already. */
+    public boolean wants(SortedMap<NetworkId, NetworkAssignment> networks) {
+        return wanted.equals(networks);
     }
 
     /** The network, when managers have told of it. */
@@ -80,7 +87,12 @@ public final class Networks {
      * Removes those of ours that no task here is on; one that a container still uses stays until the next call. One that others may join is
      * made as they need it when its last container from before that is gone.
      */
-    synchronized void sweep() throws RuntimeFailure {
+    void sweep() throws RuntimeFailure {
+        // A busy engine takes long for the list, and neither tasks nor names and ports are to wait for it.
+        sweep(runtime.networks());
+    }
+
+    private synchronized void sweep(List<String> listed) throws RuntimeFailure {
         var joinable = wanted.values().stream()
                 .filter(network -> network.range().isPresent())
                 .toList();
@@ -93,7 +105,10 @@ public final class Networks {
             }
             // Whoever follows the managers tells of it; what is nobody's goes all the same.
         }
-        for (var name : runtime.networks()) {
+        var there = new TreeSet<>(listed);
+        // With those that were made since the list.
+        made.keySet().forEach(id -> there.add(id.value()));
+        for (var name : there) {
             var id = new NetworkId(name);
             if (wanted.containsKey(id)) {
                 continue;

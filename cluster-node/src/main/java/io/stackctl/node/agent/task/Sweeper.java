@@ -8,6 +8,7 @@ import io.stackctl.node.limits.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -30,6 +31,9 @@ public final class Sweeper implements AutoCloseable {
     private final Thread thread;
     private boolean allowed;
     private boolean asked;
+
+    /** When a sweep is due that nobody waits for, by {@link System#nanoTime}. */
+    private OptionalLong due = OptionalLong.empty();
 
     /** {@code known}: ids of the tasks that have a runner. */
     public Sweeper(NodeTools tools, Supplier<SortedSet<String>> known) {
@@ -55,6 +59,17 @@ public final class Sweeper implements AutoCloseable {
         notifyAll();
     }
 
+    /**
+     * For what only others can have changed, such as a container of somebody's own that has left a network. A list of all containers is
+     * much work for an engine, so many of these are one sweep.
+     */
+    public synchronized void sweepLater() {
+        if (due.isEmpty()) {
+            due = OptionalLong.of(System.nanoTime() + AgentLimits.SWEEP_LATER.toNanos());
+            notifyAll();
+        }
+    }
+
     private void run() {
         var pauses = tools.retry().pauses();
         try {
@@ -78,10 +93,14 @@ public final class Sweeper implements AutoCloseable {
 
     private synchronized void awaitRequest() throws InterruptedException {
         goOnUnlessClosed();
-        while (!asked || !allowed) {
+        while (!allowed || (!asked && due.isEmpty())) {
             wait();
         }
+        while (!asked && due.getAsLong() - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, due.getAsLong() - System.nanoTime());
+        }
         asked = false;
+        due = OptionalLong.empty();
     }
 
     private void sweep() throws RuntimeFailure, IOException, InterruptedException {
