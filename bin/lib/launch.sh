@@ -71,14 +71,15 @@ stackctl_launch() {
   case $stackctl_java_home in *=*) stackctl_fail "cannot use $stackctl_java_home: the path of a JVM must not hold '='" ;; esac
   case $stackctl_jar in *:*) stackctl_fail "cannot run from $stackctl_home: the path must not hold ':'" ;; esac
 
-  # A cache of loaded and linked classes, trained by packaging/train: that of the command, where it has one of its own, or that of the program.
-  # What has its own ends before it gets warm.
+  # A cache of loaded and linked classes, trained by packaging/train: that of the command or of the node's role, where there is one, or that of
+  # the program. A command that has its own ends before it gets warm.
   stackctl_cache=${stackctl_jar%-launcher.jar}-${1-}.jsa
   if [ -r "$stackctl_cache" ]; then
     stackctl_options="\"-XX:SharedArchiveFile=\$stackctl_cache\" $stackctl_options"
   else
     stackctl_short=
-    stackctl_cache=${stackctl_jar%-launcher.jar}.aot
+    stackctl_cache=${stackctl_jar%-launcher.jar}-${stackctl_role-}.aot
+    stackctl_fits "$stackctl_cache" || stackctl_cache=${stackctl_jar%-launcher.jar}.aot
     stackctl_fits "$stackctl_cache" && stackctl_options="\"-XX:AOTCache=\$stackctl_cache\" $stackctl_options"
   fi
   # What commands take, written down, so that most command lines are read without the parser.
