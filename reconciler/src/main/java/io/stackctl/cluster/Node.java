@@ -302,7 +302,12 @@ public record Node(
 
     /** It may be given new tasks. */
     public boolean takesNewTasks() {
-        return status.state() == State.READY && availability == Availability.ACTIVE;
+        return status.state() == State.READY && availability == Availability.ACTIVE && !behind();
+    }
+
+    /** It does not keep up with the cluster, which goes on without it. */
+    public boolean behind() {
+        return Lag.of(this) == Lag.BEHIND;
     }
 
     /** What runs on it may stay. */

@@ -2,6 +2,7 @@ package io.stackctl.event;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
@@ -160,6 +161,9 @@ public final class ClusterEvents {
         var old = was.get();
         if (old.status().state() != node.status().state()) {
             tell(node, word(node.status().state()), node.status().message());
+        } else if (Lag.of(old) != Lag.of(node)) {
+            var said = node.status().message();
+            tell(node, "update", said.isEmpty() ? "no longer behind" : said);
         }
         if (old.role() != node.role()) {
             tell(node, "update", "role " + word(old.role()) + " -> " + word(node.role()));

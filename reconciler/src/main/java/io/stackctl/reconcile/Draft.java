@@ -160,7 +160,7 @@ final class Draft {
         return steady.get();
     }
 
-    /** The newest revision that every node that is not down follows. Asking makes the service's outcome depend on it. */
+    /** The newest revision that every node follows that is neither down nor behind. Asking makes the service's outcome depend on it. */
     Revision followedEverywhere(Service service) {
         wakes.onSights(service.id());
         return followed();
@@ -170,6 +170,10 @@ final class Draft {
     boolean follows(NodeId node, Revision revision) {
         var sight = observed.nodes().get(node);
         return lost(Optional.of(node)) || (sight != null && sight.applied().compareTo(revision) >= 0);
+    }
+
+    boolean behind(NodeId node) {
+        return before.nodes().get(node).filter(Node::behind).isPresent();
     }
 
     Revision followed() {

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
@@ -72,7 +73,8 @@ final class Evacuator implements Stage {
             return; // It belongs to its node, and goes or stays with it.
         }
         var staying = place.staying();
-        if (staying.size() == 1 && (!settled || staying.getFirst().moving())) {
+        if (staying.size() == 1
+                && (!settled || staying.getFirst().moving() || stranded(draft, service, staying.getFirst()))) {
             var old = staying.getFirst();
             if (old.alive() && !Retry.elsewhere(draft.spec(service).restart(), old)) {
                 end(draft, service, allowed, old);
@@ -107,7 +109,7 @@ final class Evacuator implements Stage {
         var old = staying.getFirst();
         var next = staying.getLast();
         if (next.alive()
-                && draft.lost(next.node())
+                && (draft.lost(next.node()) || stranded(draft, service, next))
                 && Retry.elsewhere(draft.spec(service).restart(), next)) {
             draft.put(Leave.of(draft, next, Desired.REMOVE));
             return;
@@ -126,9 +128,22 @@ final class Evacuator implements Stage {
             return false;
         }
         return task.moving()
+                || stranded(draft, service, task)
                 || !node.get().keepsTasks()
                 || (node.get().availability() == Node.Availability.ACTIVE
                         && !allowed.test(node.get())
                         && !Outdated.is(draft, service, task));
+    }
+
+    /**
+     * It runs, and gets no clients before its node takes them, which is behind. One with mounts waits for that: its data may be there. So
+     * does one that runs once.
+     */
+    private static boolean stranded(Draft draft, Service service, Task task) {
+        return task.serving() instanceof Serving.Pending pending
+                && pending.entering()
+                && task.node().filter(draft::behind).isPresent()
+                && draft.spec(task).container().mounts().isEmpty()
+                && Retry.elsewhere(draft.spec(service).restart(), task);
     }
 }

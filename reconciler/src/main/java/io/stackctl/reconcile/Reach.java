@@ -39,7 +39,7 @@ final class Reach {
                     draft.state().networks().get(given.network()).orElseThrow().gateways();
             if (gateways.size() > 1) {
                 for (NodeId node : gateways.keySet()) {
-                    if (!draft.follows(node, task.placed())) {
+                    if (!draft.follows(node, task.placed()) && !draft.behind(node)) {
                         return false;
                     }
                 }

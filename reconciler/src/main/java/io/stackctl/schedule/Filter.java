@@ -19,7 +19,8 @@ enum Filter {
             return switch (node.status().state()) {
                 case READY ->
                     switch (node.availability()) {
-                        case ACTIVE, PAUSE -> "paused for new tasks";
+                        case ACTIVE -> "behind: its names and ports do not follow the cluster";
+                        case PAUSE -> "paused for new tasks";
                         case DRAIN -> "drained";
                     };
                 case DOWN -> "down";

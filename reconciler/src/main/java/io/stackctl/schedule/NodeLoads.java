@@ -54,8 +54,7 @@ public final class NodeLoads {
     }
 
     private static Node up(Node node) {
-        var status = new Node.NodeStatus(
-                Node.State.READY, node.status().message(), node.status().address());
+        var status = new Node.NodeStatus(Node.State.READY, "", node.status().address());
         return node.with(status, node.updatedAt()).with(Node.Availability.ACTIVE, node.updatedAt());
     }
 

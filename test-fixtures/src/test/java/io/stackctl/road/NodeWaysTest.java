@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.engine.TestImages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -79,6 +80,48 @@ class NodeWaysTest {
                 "packets pass again",
                 LabCluster.LIMIT,
                 () -> doctor().contains("they pass on each of 20 ways, also large ones"));
+    }
+
+    /** The kernel lets nobody change a table that another process owns. */
+    @Test
+    void aNodeWhoseRulesCannotFollowIsNamedAndHoldsUpNoDeploy() {
+        var manager = cluster.member(1);
+        var stalled = cluster.member(5);
+        var release = stalled.host().folder().resolve("release");
+        var lines = """
+                table=$(%1$s list tables ip | grep stackctl-)
+                { echo "delete $table; add $table { flags owner; }"; cat %2$s; } | %1$s -i
+                """.formatted(Commands.path("nft", "nftables"), release);
+
+        stalled.host().run("mkfifo " + release);
+        var _ = stalled.host().start(List.of("/bin/sh", "-c", lines), Map.of(), release.resolveSibling("owner.log"));
+        try {
+            Await.until(
+                    "its table is taken",
+                    LabCluster.LIMIT,
+                    () -> said(stalled.log()).contains("the firewall's table cannot be restored"));
+
+            var deploy = cluster.deploy(manager, "demo", """
+                    services:
+                      web:
+                        image: %s
+                        stop_grace_period: 1s
+                        ports: ["8080:80"]
+                        deploy: {replicas: 5}
+                    """.formatted(TestImages.ECHO));
+
+            assertThat(deploy.code()).as(deploy.all()).isZero();
+            assertThat(cluster.runningByHost(manager, "demo")).doesNotContainKey("host5");
+            assertThat(List.of(deploy, manager.run("ps", "demo"), manager.run("node", "ls")))
+                    .allSatisfy(run -> assertThat(run.all()).contains("node host5 is behind"));
+            assertThat(doctor()).containsPattern("node host5 +behind");
+        } finally {
+            stalled.host().run(": > " + release + "; rm " + release);
+        }
+        Await.until(
+                "it has caught up",
+                LabCluster.LIMIT,
+                () -> !manager.run("node", "ls").all().contains("behind"));
     }
 
     private static String said(Path log) {

@@ -4,6 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.ServiceSpec;
@@ -29,6 +30,9 @@ final class Agent {
     boolean daemon = true;
     /** Counts the times that it was cut off: what set out before is not heard. */
     int session;
+
+    /** Its names and ports stay at this revision, while its tasks do as they are told. */
+    private Optional<Revision> stalled = Optional.empty();
 
     private boolean resends;
     private boolean adopting;
@@ -72,9 +76,23 @@ final class Agent {
         view.tasks().byService().forEach((_, tasks) -> tasks.forEach(task -> follow(task)));
     }
 
+    void stall() {
+        stalled = Optional.of(followed());
+    }
+
+    void catchUp() {
+        stalled = Optional.empty();
+        announce();
+    }
+
+    /** The revision of its names and ports. */
+    Revision followed() {
+        return stalled.orElse(view.revision());
+    }
+
     /** Tells the leader how far this node came. */
     void announce() {
-        var revision = view.revision();
+        var revision = followed();
         send(() -> world.leader.applied(node, revision));
         resendLater();
     }
@@ -233,7 +251,7 @@ final class Agent {
         if (!up()) {
             return;
         }
-        boolean behind = world.leader.appliedBy(node).compareTo(view.revision()) < 0;
+        boolean behind = world.leader.appliedBy(node).compareTo(followed()) < 0;
         if (behind) {
             announce();
         }

@@ -10,6 +10,7 @@ enum Fault {
     REPORT_LATE,
     REPORT_TWICE,
     NODE_LOST,
+    NODE_BEHIND,
     NODE_REBOOTED,
     NODE_DRAINED,
     NODE_PAUSED,

@@ -12,6 +12,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.reconcile.Memo;
+import io.stackctl.reconcile.NodeLag;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.Observed.NodeSight;
 import io.stackctl.reconcile.Reconciler;
@@ -40,6 +41,7 @@ final class Leader {
     private final SortedMap<NodeId, Instant> heard = new TreeMap<>();
     private Instant since = Instant.EPOCH;
     private Memo memo = new Memo();
+    private Optional<NodeLag> lag = Optional.empty();
     private int lastId;
     private Instant wakeAt = Instant.MAX;
     /** Something came in, or this leader is new. */
@@ -76,6 +78,12 @@ final class Leader {
         return applied.getOrDefault(node, Revision.ZERO);
     }
 
+    /** For worlds in which nodes may fall behind: in the others its alarms would only make the run longer. */
+    void watchLag() {
+        lag = Optional.of(new NodeLag(node ->
+                Optional.ofNullable(world.agents.get(node)).filter(Agent::up).map(_ -> appliedBy(node))));
+    }
+
     void request(Change... changes) {
         requests.addAll(List.of(changes));
         news = true;
@@ -103,6 +111,7 @@ final class Leader {
         applied.clear();
         heard.clear();
         since = world.now;
+        lag.ifPresent(_ -> watchLag());
         memo = new Memo();
         news = true;
         world.agents.values().forEach(agent -> world.after(world.between(100, 2_000), agent::announce));
@@ -132,6 +141,12 @@ final class Leader {
             }
         }
         reports.clear();
+        if (lag.isPresent()) {
+            var marks = lag.get().changes(draft, world.now, Integer.MAX_VALUE);
+            marks.forEach(_ -> world.coverage.hit(Fault.NODE_BEHIND));
+            waiting.addAll(marks);
+            draft = draft.with(marks);
+        }
         for (int i = 0; i < TICKS; i++) {
             var tick = tick(draft);
             waiting.addAll(tick.changes());
@@ -142,6 +157,9 @@ final class Leader {
             draft = world.state;
             if (tick.changes().isEmpty()) {
                 tick.wakeAt().ifPresent(this::wake);
+                lag.flatMap(known -> known.wakeAt(world.state, world.now))
+                        .filter(wakeAt::isAfter)
+                        .ifPresent(this::wake);
                 return true;
             }
         }

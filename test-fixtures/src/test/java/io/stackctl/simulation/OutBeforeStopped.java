@@ -7,7 +7,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import java.util.Optional;
 
-/** A task that served is told to stop only after every node that is not lost took it out, or had its time to. */
+/** A task that served is told to stop only after every node that is neither lost nor behind took it out, or had its time to. */
 final class OutBeforeStopped implements Invariant {
     @Override
     public void changed(World world, String who, ClusterState state, Optional<Task> before, Task is) {
@@ -48,8 +48,9 @@ final class OutBeforeStopped implements Invariant {
         for (var node : state.nodes()) {
             var agent = world.agents.get(node.id());
             if (!World.down(state, node.id())
+                    && !node.behind()
                     && agent != null
-                    && agent.view.revision().compareTo(revision) < 0) {
+                    && agent.followed().compareTo(revision) < 0) {
                 return false;
             }
         }

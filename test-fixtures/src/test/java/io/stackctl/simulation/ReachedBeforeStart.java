@@ -26,7 +26,10 @@ final class ReachedBeforeStart implements Invariant {
             var gateways = state.networks().get(given.network()).orElseThrow().gateways();
             for (var node : gateways.keySet()) {
                 Violation.unless(
-                        gateways.size() == 1 || World.down(state, node) || knows(world, node, is),
+                        gateways.size() == 1
+                                || World.down(state, node)
+                                || state.nodes().get(node).orElseThrow().behind()
+                                || knows(world, node, is),
                         "%s lets a task start, and %s does not know where it is: %s",
                         who,
                         node,
@@ -37,6 +40,6 @@ final class ReachedBeforeStart implements Invariant {
 
     private static boolean knows(World world, NodeId node, Task task) {
         var agent = world.agents.get(node);
-        return agent == null || agent.view.revision().compareTo(task.placed()) >= 0;
+        return agent == null || agent.followed().compareTo(task.placed()) >= 0;
     }
 }

@@ -25,7 +25,7 @@ final class ReadyBeforePassedOn implements Invariant {
         var agent = world.agents.get(is.node().orElseThrow());
         var since = ((Serving.Pending) before.orElseThrow().serving()).since();
         boolean ready = ((Serving.Pending) before.get().serving()).entering()
-                && (agent == null || agent.view.revision().compareTo(since) >= 0);
+                && (agent == null || agent.followed().compareTo(since) >= 0);
         Violation.unless(ready, "%s lets other nodes send to a task that its own node refuses: %s", who, is);
     }
 }

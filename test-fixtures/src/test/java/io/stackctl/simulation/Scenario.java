@@ -99,6 +99,9 @@ final class Scenario {
         var end = world.now.plusSeconds(90);
         new Storm(world, requests, specs, end).begin();
         ByHand.begin(world, requests, specs, seed, end);
+        if (Math.floorMod(seed, 5L) == 0) {
+            Stalls.begin(world, end);
+        }
         world.runUntil(end);
         world.runUntil(end.plus(QUIET));
         world.runUntil(world.now.plus(deadlinesLeft()).plus(AFTERMATH));

@@ -46,6 +46,9 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
      */
     private static final Duration REMOTE_RETRY = Duration.ofSeconds(30);
 
+    /** How long until a way to other nodes is tried again that could not be made; each try starts programs. */
+    private static final Duration TUNNEL_RETRY = Duration.ofSeconds(3);
+
     private static final int DNS_PORT = 53;
 
     /** Where the resolver listens when the firewall leads port 53 there: below those that the kernel gives to whoever wants any. */
@@ -126,17 +129,27 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     /**
      * Serves the picture's names and ports from now on. A port that another process holds does not keep the node from
      * following: its tasks say so, and the port is tried again until it can be had.
+     *
+     * @throws IOException the kernel still leads connections as before, so managers must not hear that this picture is followed
      */
     @Override
-    public synchronized void follow(NodePicture cluster) {
+    public synchronized void follow(NodePicture cluster) throws IOException {
         kept = false;
         serve(cluster);
+        requireRules();
     }
 
     @Override
-    public synchronized void resume(NodePicture cluster) {
+    public synchronized void resume(NodePicture cluster) throws IOException {
         kept = true;
         serve(cluster);
+        requireRules();
+    }
+
+    private void requireRules() throws IOException {
+        if (firewall.isStale()) {
+            throw new IOException(filterTrouble);
+        }
     }
 
     private void serve(NodePicture cluster) {
@@ -169,7 +182,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         if ((!failed.isEmpty() || !named || !joined || !filtered) && !retrying) {
             retrying = true;
             boolean urgent = !named || failed.stream().anyMatch(failure -> runsHere(picture, failure.service()));
-            var pause = urgent ? NETWORK_RETRY : REMOTE_RETRY;
+            var pause = urgent ? NETWORK_RETRY : joined ? REMOTE_RETRY : TUNNEL_RETRY;
             var _ = retries.schedule(this::again, pause.toMillis(), TimeUnit.MILLISECONDS);
         }
     }

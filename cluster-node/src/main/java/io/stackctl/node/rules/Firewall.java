@@ -32,6 +32,7 @@ public final class Firewall {
     private Optional<NodeRules> before = Optional.empty();
     private Optional<Forwarding> forwarding = Optional.empty();
     private boolean first = true;
+    private boolean stale;
     private String obstacle = "";
 
     private record Parts(
@@ -135,12 +136,14 @@ public final class Firewall {
             return;
         }
         var own = parts.orElseThrow();
+        stale = true;
         if (first) {
             own.names().removeAbandoned(name);
             first = false;
         }
         boolean made = before.isEmpty() && !own.table().isThere();
         own.table().hold(rules);
+        stale = false;
         own.bridges().follow(rules.bridges());
         if (before.isPresent()) {
             own.connections().forget(StaleConnections.between(before.get(), rules));
@@ -151,12 +154,16 @@ public final class Firewall {
         before = Optional.of(rules);
     }
 
-    /** The same for networks that have IPv6 addresses. */
+    /** Whether the kernel has not taken the rules that it was given last: connections may still go by older ones. */
+    public synchronized boolean isStale() {
+        return stale;
+    }
+
+    /** {@link #follow(NodeRules)} for networks that have IPv6 addresses. */
     public synchronized void follow(Ipv6Rules rules) throws IOException {
         if (isThere()) {
             var own = parts.orElseThrow();
-            var stale = own.ipv6().follow(rules);
-            own.connections().forget(stale);
+            own.connections().forget(own.ipv6().follow(rules));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stackctl.cli.doctor;
 
 import io.stackctl.cli.client.Responses;
+import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -40,6 +41,7 @@ public final class ClusterChecks {
         var found = new ArrayList<Finding>();
         found.add(quorum());
         found.addAll(down());
+        found.addAll(behind());
         found.addAll(engines());
         found.add(formats());
         managers().stream()
@@ -103,6 +105,17 @@ public final class ClusterChecks {
         var named = unique && !name(node).isEmpty() ? name(node) : node.id().value();
         var remove = "stackctl node rm " + named;
         return node.role() == Node.Role.MANAGER ? "stackctl node demote " + named + ", then " + remove : remove;
+    }
+
+    private List<Finding> behind() {
+        return nodes.nodes().stream()
+                .filter(node -> Lag.of(node) != Lag.NONE)
+                .map(
+                        node -> Finding.fail(
+                                "node " + name(node),
+                                Lag.of(node).message(),
+                                "see in its daemon's log what nftables or the engine refuse, and whether its engine or disk hang"))
+                .toList();
     }
 
     private List<Finding> engines() {

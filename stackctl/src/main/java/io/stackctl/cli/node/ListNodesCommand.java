@@ -5,6 +5,7 @@ import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FilterOption;
 import io.stackctl.cli.command.ListOptions;
 import io.stackctl.cli.listing.NodeRows;
+import io.stackctl.cli.listing.NodesBehind;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +33,9 @@ public final class ListNodesCommand implements Callable<Integer> {
         var filters = NodeRows.filters(filter.flags);
         var listing = list.listing(NodeRows.LAYOUT);
         try (var client = context.connect()) {
-            context.print(listing.print(NodeRows.of(client.nodes(), filters)));
+            var nodes = client.nodes();
+            NodesBehind.warnings(nodes.nodes()).forEach(context::tell);
+            context.print(listing.print(NodeRows.of(nodes, filters)));
         }
         return ExitCode.SUCCESS.number();
     }

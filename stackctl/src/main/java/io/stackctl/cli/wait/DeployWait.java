@@ -7,6 +7,7 @@ import io.stackctl.cli.client.StackStatus;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Interruption;
+import io.stackctl.cli.listing.NodesBehind;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.Limits;
@@ -116,8 +117,15 @@ public final class DeployWait {
         } else {
             say(Expectation.unchanged(expected.unchecked()));
         }
+        printer.end();
+        nameNodesBehind();
         printer.over(Optional.empty());
         return ExitCode.SUCCESS;
+    }
+
+    /** Their clients may not meet what was deployed. */
+    private void nameNodesBehind() {
+        last.ifPresent(status -> NodesBehind.warnings(status.nodes()).forEach(context::tell));
     }
 
     private ExitCode canary(String how) {
@@ -144,6 +152,7 @@ public final class DeployWait {
         String missing =
                 last.map(status -> awaited.view(status, expected).waitingFor()).orElse("");
         printer.end();
+        nameNodesBehind();
         String why = "timeout after " + Durations.brief(limit.orElse(Duration.ZERO)) + ": " + awaited.name()
                 + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
         context.tell(why + "; the rollout goes on in the cluster. Follow it with: " + awaited.follow());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.Diagnosis;
 import io.stackctl.cli.client.Responses;
+import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.spec.Platform;
@@ -214,6 +215,15 @@ class ChecksTest {
                 manager("m3", Node.State.READY));
         assertThat(troubles(found)).containsExactly("FAIL reach m3");
         assertThat(found).extracting(Finding::check).doesNotContain("reach m1");
+    }
+
+    @Test
+    void aNodeThatIsBehindIsNamed() {
+        var behind = node("w1", Node.Role.WORKER, Node.State.READY, 1, true)
+                .with(new Node.NodeStatus(Node.State.READY, Lag.BEHIND.message(), ""), NOW);
+
+        assertThat(troubles(cluster("id-m1", manager("m1", Node.State.READY), behind)))
+                .containsExactly("WARN managers", "FAIL node w1");
     }
 
     @Test

@@ -2,9 +2,11 @@ package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.measure.Durations;
 import io.stackctl.node.store.Proposed;
 import io.stackctl.node.store.Store;
+import io.stackctl.reconcile.NodeLag;
 import io.stackctl.reconcile.Tick;
 import java.time.Instant;
 import java.util.List;
@@ -32,6 +34,7 @@ final class Leadership {
     private final long term;
     private final LeaderClock clock;
     private final NodeLiveness liveness;
+    private final NodeLag lag;
     private final TickSource reconciler;
     private final Ids ids;
     private final Durations writes;
@@ -51,6 +54,7 @@ final class Leadership {
         this.ids = ids;
         this.writes = writes;
         this.liveness = new NodeLiveness(clock.now());
+        this.lag = new NodeLag(liveness::applied);
     }
 
     /** A proposal failed for good, or its fate is unknown: nothing more may be proposed in this term. */
@@ -122,11 +126,15 @@ final class Leadership {
         turn.add("every manager reads a newer format of the log", Formats.changes(turn.draft()));
         turn.add("a node can be passed on to", TransitAddresses.changes(turn.draft()));
         turn.add("liveness", liveness.changes(turn.draft(), clock.now()));
+        turn.add(
+                "a node is behind, or has caught up",
+                lag.changes(turn.draft(), clock.now(), NodeLimits.CHANGED_PER_TURN));
         turn.add("the new root is in place", RootRotation.finish(turn.draft()));
     }
 
     private Optional<Instant> nextLook(Tick tick) {
-        return Stream.concat(tick.wakeAt().stream(), liveness.wakeAt(store.state()).stream())
+        return Stream.of(tick.wakeAt(), liveness.wakeAt(store.state()), lag.wakeAt(store.state(), clock.now()))
+                .flatMap(Optional::stream)
                 .min(Instant::compareTo);
     }
 

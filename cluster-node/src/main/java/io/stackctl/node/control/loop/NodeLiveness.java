@@ -97,6 +97,11 @@ final class NodeLiveness {
         }
     }
 
+    /** The revision that a node follows; empty while it has no session. */
+    Optional<Revision> applied(NodeId node) {
+        return Optional.ofNullable(seats.get(node)).filter(Seat::connected).map(Seat::applied);
+    }
+
     Observed observed(Instant now) {
         var sights = new TreeMap<NodeId, Observed.NodeSight>();
         seats.forEach(

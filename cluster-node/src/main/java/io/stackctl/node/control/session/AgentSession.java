@@ -53,8 +53,7 @@ public final class AgentSession {
     /** When the newest revision was looked at, if it brought this node nothing. */
     private OptionalLong idleLook = OptionalLong.empty();
 
-    private volatile Revision sent = Revision.ZERO;
-    private volatile Revision acknowledged = Revision.ZERO;
+    private final Acknowledgements acknowledgements = new Acknowledgements();
     private volatile boolean over;
     private volatile long heardAt = System.nanoTime();
     private final Pace pace;
@@ -148,12 +147,7 @@ public final class AgentSession {
 
     /** The node's names and load balancers follow that revision. */
     void applied(Revision revision) throws InterruptedException {
-        acknowledged = revision;
-        loop.tell(new Message.Followed(node, revision.equals(sent) ? newest(revision) : revision));
-    }
-
-    private Revision newest(Revision revision) {
-        return looked.compareTo(revision) > 0 ? looked : revision;
+        loop.tell(new Message.Followed(node, acknowledgements.applied(revision)));
     }
 
     /** Tells the node that its reports up to that number are in the state. */
@@ -254,10 +248,10 @@ public final class AgentSession {
         looked = picture.revision();
         var news = assignments.next(picture, pictures.state());
         if (news.isPresent()) {
-            sent = looked;
+            acknowledgements.sending(looked);
             return send(ManagerMessage.newBuilder().setAssignments(news.get()).build());
         }
-        if (acknowledged.equals(sent)) {
+        if (acknowledgements.skipped(looked).isPresent()) {
             loop.tell(new Message.Followed(node, looked));
         }
         idleLook = OptionalLong.of(System.nanoTime());

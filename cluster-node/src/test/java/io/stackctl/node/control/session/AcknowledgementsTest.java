@@ -1,0 +1,36 @@
+package io.stackctl.node.control.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Revision;
+import org.junit.jupiter.api.Test;
+
+class AcknowledgementsTest {
+    private final Acknowledgements node = new Acknowledgements();
+
+    @Test
+    void revisionsWithoutNewsCountOnceTheLastNewsIsApplied() {
+        node.sending(new Revision(3));
+
+        assertThat(node.skipped(new Revision(4))).isEmpty();
+        assertThat(node.applied(new Revision(3))).isEqualTo(new Revision(4));
+        assertThat(node.skipped(new Revision(5))).contains(new Revision(5));
+    }
+
+    @Test
+    void anAnswerToOnePictureDoesNotCountForTheNext() {
+        node.sending(new Revision(3));
+        node.sending(new Revision(4));
+
+        assertThat(node.applied(new Revision(3))).isEqualTo(new Revision(3));
+        assertThat(node.skipped(new Revision(5))).isEmpty();
+    }
+
+    @Test
+    void aNodeThatWasAheadOfARecoveredManagerIsNotWaitedForInVain() {
+        assertThat(node.applied(new Revision(9))).isEqualTo(new Revision(9));
+        node.sending(new Revision(7));
+
+        assertThat(node.skipped(new Revision(10))).contains(new Revision(10));
+    }
+}
