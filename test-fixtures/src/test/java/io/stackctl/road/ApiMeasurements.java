@@ -151,7 +151,7 @@ final class ApiMeasurements {
     /** From the start of the command to the start of the last container. */
     private Duration deploy(TestEngine engine, Path socket, int count) throws Exception {
         var followers = new ArrayList<EventFollower>();
-        try (var starts = new Starts(engine, REPLICAS)) {
+        try (var starts = new Starts(engine.host(), REPLICAS)) {
             for (int number = 0; number < count; number++) {
                 followers.add(EventFollower.of(socket));
             }

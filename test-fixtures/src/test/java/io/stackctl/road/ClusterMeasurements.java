@@ -97,7 +97,7 @@ final class ClusterMeasurements {
         void of(Member member);
     }
 
-    private void losses(String name, Loss loss) {
+    private void losses(String name, Loss loss) throws Exception {
         for (int round = 0; round < LOSSES; round++) {
             var leader = cluster.leader();
             var from = cluster.member(5);
@@ -105,11 +105,13 @@ final class ClusterMeasurements {
             label(from, "pool=a");
             cluster.deployed(leader, "demo", LABELLED);
             label(to, "pool=a");
-            long begin = System.nanoTime();
-            loss.of(from);
-            Await.until(
-                    "five tasks run elsewhere", LIMIT, () -> to.tasksRunning().size() == 5);
-            figures.add(name + ": five tasks run elsewhere", since(begin));
+            // By its events: to ask for its containers again and again would slow down the engine that is measured.
+            try (var starts = new Starts(to.host().engine().address(), 5)) {
+                long begin = System.nanoTime();
+                loss.of(from);
+                figures.add(name + ": five tasks run elsewhere", starts.await(begin));
+                figures.add(name + ": first create to the last start", starts.sinceFirstCreate());
+            }
             leader.good("node", "update", "--label-rm", "pool", id(to));
             cluster.restore();
         }
@@ -143,6 +145,10 @@ final class ClusterMeasurements {
     }
 
     private void memory() throws Exception {
+        // A daemon takes the cache of workers at its start: one worker is measured with it, one as it was when it
+        // joined.
+        cluster.member(5).restartDaemonWith();
+        cluster.awaitWhole();
         memory("idle");
         cluster.deployed(cluster.leader(), "demo", ClusterTest.FIVE.replace("replicas: 5", "replicas: " + TASKS));
         memory(TASKS + " tasks");
@@ -152,7 +158,8 @@ final class ClusterMeasurements {
         for (var member : cluster.members()) {
             var role =
                     member == cluster.leader() ? "leader" : cluster.managers().contains(member) ? "manager" : "worker";
-            new DaemonMemory(member.daemon().pid()).into(figures, state + ", " + role);
+            new DaemonMemory(member.daemon().pid())
+                    .into(figures, state + ", " + role + (member == cluster.member(5) ? " after a restart" : ""));
         }
     }
 

@@ -82,7 +82,7 @@ final class RoadMeasurements {
     private void ours(TestEngine engine, boolean counted) throws Exception {
         try (var machine = Installation.founded(root, engine.host())) {
             machine.write("stack.yml", STACK);
-            try (var starts = new Starts(engine, REPLICAS)) {
+            try (var starts = new Starts(engine.host(), REPLICAS)) {
                 long begin = System.nanoTime();
                 var deploy = machine.start("deploy", "--detach", "-c", "stack.yml", "demo");
                 require(machine.end(deploy));
@@ -100,7 +100,7 @@ final class RoadMeasurements {
         for (int round = 0; round < 4; round++) {
             boolean counted = round > 0;
             try (var peer = new Peer(engine);
-                    var starts = new Starts(engine, REPLICAS)) {
+                    var starts = new Starts(engine.host(), REPLICAS)) {
                 long begin = System.nanoTime();
                 peer.docker("stack", "deploy", "--detach=true", "-c", file.toString(), "demo");
                 count(counted, "50 replicas: docker stack deploy to the last start", starts.await(begin));

@@ -1,6 +1,5 @@
 package io.stackctl.road;
 
-import io.stackctl.fixtures.engine.TestEngine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -17,12 +16,13 @@ final class Starts implements AutoCloseable {
     private volatile long firstCreate;
     private volatile long lastStart;
 
-    Starts(TestEngine engine, int expected) throws IOException {
+    /** {@code engine}: its address. */
+    Starts(String engine, int expected) throws IOException {
         this.missing = new CountDownLatch(expected);
         this.events = new ProcessBuilder(
                         "docker",
                         "-H",
-                        engine.host(),
+                        engine,
                         "events",
                         "--since",
                         String.valueOf(Instant.now().getEpochSecond()),

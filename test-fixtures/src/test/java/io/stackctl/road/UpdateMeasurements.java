@@ -3,6 +3,7 @@ package io.stackctl.road;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.node.agent.PlainLoop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class UpdateMeasurements {
                 var machine = Installation.founded(root, engine.host())) {
             if (parts.contains("rolling")) {
                 for (var order : LoadStack.Order.values()) {
-                    rolling(machine, order);
+                    rolling(engine, machine, order);
                 }
             }
             if (parts.contains("rollback")) {
@@ -84,7 +85,7 @@ final class UpdateMeasurements {
                 """.formatted(image, rollout);
     }
 
-    private void rolling(Installation machine, LoadStack.Order order) throws IOException {
+    private void rolling(TestEngine engine, Installation machine, LoadStack.Order order) throws Exception {
         var rollout = "parallelism: 2, order: " + order;
         deploy(machine, "ten", ten(TestImages.IDLE, rollout), 0);
         for (int round = 0; round <= ROUNDS; round++) {
@@ -92,6 +93,13 @@ final class UpdateMeasurements {
             if (round > 0) {
                 figures.add("10 replicas, 2 at a time, " + order + ": deploy", took);
                 figures.add("10 replicas, 2 at a time, " + order + ": deploy without the monitor", took.minus(MONITOR));
+            }
+            if (round % 2 == 1) {
+                try (var loop = new PlainLoop(engine.host(), Files.createTempDirectory(root, "loop"))) {
+                    figures.add(
+                            "10 replicas, 2 at a time, " + order + ": plain loop",
+                            loop.update(10, TestImages.IDLE, order == LoadStack.Order.STOP_FIRST));
+                }
             }
         }
         require(machine.run("rm", "ten"));

@@ -29,7 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The yardstick for starting many replicas: a loop that sends the agent's own create bodies to an engine, as many at a
+ * The yardstick for starting and replacing many replicas: a loop that sends the agent's own create bodies to an engine, as many at a
  * time as the agent does, and nothing else. No manager, no log, no reports.
  */
 public final class PlainLoop implements AutoCloseable {
@@ -64,6 +64,39 @@ public final class PlainLoop implements AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - begin);
     }
 
+    /** Starts the containers, and tells how long it takes to replace them by others, two at a time. */
+    public Duration update(int replicas, String image, boolean stopFirst) throws Exception {
+        var _ = start(replicas, image);
+        var old = runtime.containers().iterator();
+        var picture = picture(2 * replicas, image);
+        var before = picture(replicas, image).tasks().keySet();
+        long begin = System.nanoTime();
+        try (var executor = Executors.newFixedThreadPool(2)) {
+            var steps = new ArrayList<Future<?>>();
+            for (var task : picture.tasks().values()) {
+                if (!before.contains(task.key())) {
+                    var going = old.next().container();
+                    steps.add(executor.submit(() -> replace(going, create(task, picture), stopFirst)));
+                }
+            }
+            for (var step : steps) {
+                finish(step);
+            }
+        }
+        return Duration.ofNanos(System.nanoTime() - begin);
+    }
+
+    private Void replace(String old, String next, boolean stopFirst) throws RuntimeFailure {
+        if (!stopFirst) {
+            runtime.start(next);
+        }
+        runtime.stop(old, Duration.ofSeconds(10));
+        if (stopFirst) {
+            runtime.start(next);
+        }
+        return null;
+    }
+
     private static NodePicture picture(int replicas, String image) {
         var picture = PictureBuilder.picture(new NodeId("node-1"), 1).network(NETWORK, "10.121.0.0/24");
         for (int i = 1; i <= replicas; i++) {
@@ -73,15 +106,20 @@ public final class PlainLoop implements AutoCloseable {
     }
 
     private Void start(TaskAssignment task, NodePicture picture) throws RuntimeFailure {
+        runtime.start(create(task, picture));
+        return null;
+    }
+
+    private String create(TaskAssignment task, NodePicture picture) throws RuntimeFailure {
         var networks = List.copyOf(picture.networks().values());
         var resolvConf = ContainerOrders.resolvConf(task, networks);
         var placed = files.place(task.key().task().value(), task.files(), resolvConf, _ -> Optional.empty());
         if (placed instanceof Placed.Ready(var binds)) {
             var template = new TaskTemplate(task, owner.node(), runtime::describe);
-            var created = runtime.create(ContainerOrders.of(task, owner, networks, binds, template));
-            runtime.start(created.container());
+            return runtime.create(ContainerOrders.of(task, owner, networks, binds, template))
+                    .container();
         }
-        return null;
+        throw new IllegalStateException("a task without secrets waits for one: " + placed);
     }
 
     private static void finish(Future<?> start) throws Exception {

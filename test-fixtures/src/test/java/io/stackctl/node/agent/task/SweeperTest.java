@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Phase;
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.FakeRuntime.Verb;
 import io.stackctl.node.agent.Bench;
 import java.nio.file.Path;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,34 @@ class SweeperTest {
                     Bench.LIMIT,
                     () -> bench.engine.of("t1").isEmpty());
             sweeper.close();
+        }
+    }
+
+    @Test
+    void networksAreMadeWhileTheEngineIsSlowToListThem() throws Exception {
+        try (var bench = new Bench(folder)) {
+            var networks = bench.tools().networks();
+            networks.want(picture(1).network("shop", "10.1.0.0/24").build().networks());
+            bench.engine.hold(Verb.LIST);
+            var sweep = new FutureTask<>(() -> {
+                networks.sweep();
+                return true;
+            });
+            var making = new FutureTask<>(() -> {
+                networks.ensureAll();
+                return true;
+            });
+            try {
+                Thread.startVirtualThread(sweep);
+                Await.until("the engine is asked", Bench.LIMIT, () -> bench.engine.held(Verb.LIST) == 1);
+                Thread.startVirtualThread(making);
+                making.get(Bench.LIMIT.toSeconds(), TimeUnit.SECONDS);
+            } finally {
+                bench.engine.release(Verb.LIST);
+            }
+            sweep.get(Bench.LIMIT.toSeconds(), TimeUnit.SECONDS);
+
+            assertThat(bench.engine.networks()).containsExactly("shop");
         }
     }
 }
