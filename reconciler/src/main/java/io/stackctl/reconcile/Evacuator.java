@@ -13,6 +13,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Rollout;
 import java.util.List;
 import java.util.Optional;
@@ -136,14 +137,15 @@ final class Evacuator implements Stage {
     }
 
     /**
-     * It runs, and gets no clients before its node takes them, which is behind. One with mounts waits for that: its data may be there. So
+     * It runs, and gets no clients before its node takes them, which is behind. One that writes to a mount waits for that: its data may be there. So
      * does one that runs once.
      */
     private static boolean stranded(Draft draft, Service service, Task task) {
         return task.serving() instanceof Serving.Pending pending
                 && pending.entering()
                 && task.node().filter(draft::behind).isPresent()
-                && draft.spec(task).container().mounts().isEmpty()
+                && draft.spec(task).container().mounts().stream()
+                        .allMatch(mount -> mount.readOnly() || mount instanceof MountSpec.Tmpfs)
                 && Retry.elsewhere(draft.spec(service).restart(), task);
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.Function;
  * In a busy cluster no node is ever at the newest revision. So each has a goal, the revision that was the newest when it reached the goal
  * before. It is late when it does not reach one in time, and stays so until it does.
  */
-/** Finds the nodes that have a session and still do not follow. Of one leadership: a new leader grants every node the full time. */
+/** Finds the nodes that have a session and still do not follow. Of one leadership; who was late before it stays so until it follows. */
 public final class NodeLag {
     private final Function<NodeId, Optional<Revision>> applied;
     private final SortedMap<NodeId, Goal> goals = new TreeMap<>();
@@ -93,7 +93,11 @@ public final class NodeLag {
     }
 
     private void look(ClusterState state, Instant now) {
-        goals.keySet().removeIf(node -> !state.nodes().contains(node));
+        goals.keySet()
+                .removeIf(id -> state.nodes()
+                        .get(id)
+                        .filter(node -> node.status().state() != Node.State.DOWN)
+                        .isEmpty());
         for (var node : state.nodes()) {
             var at = applied.apply(node.id());
             var goal = Optional.ofNullable(goals.get(node.id())).map(known -> known.at(now, at.isPresent()));
@@ -104,7 +108,7 @@ public final class NodeLag {
             } else if (at.get().compareTo(state.revision()) >= 0) {
                 goals.remove(node.id());
             } else {
-                boolean missed = goal.filter(Goal::missed).isPresent();
+                boolean missed = goal.map(Goal::missed).orElse(Lag.of(node) != Lag.NONE);
                 goals.put(node.id(), new Goal(state.revision(), Limits.ACKNOWLEDGE_WITHIN, Optional.of(now), missed));
             }
         }

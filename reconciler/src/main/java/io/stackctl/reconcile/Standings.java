@@ -72,6 +72,9 @@ record Standings(List<Standing> all) {
             Draft draft, Service service, Progress.Rolling rolling, Place place, Task task, boolean mixed) {
         boolean made = Watch.made(draft, service, rolling, task);
         boolean serves = serves(draft, service, task);
+        if (!serves && waitsForItsNode(draft, service, place)) {
+            return new Standing(place, Standing.Stage.LEFT_OUT, Optional.empty());
+        }
         boolean overdue = !serves && overdue(draft, service, rolling, task);
         boolean failed = made && (task.attempts().early() > 0 || overdue);
         var failure =
@@ -96,6 +99,13 @@ record Standings(List<Standing> all) {
         }
         return new Standing(
                 place, failed || (!made && !mixed) ? Standing.Stage.WATCHED : Standing.Stage.IN_WORK, failure);
+    }
+
+    /** The slot cannot go elsewhere, and is not to keep those of other nodes from their turn. A job needs no clients to do its work. */
+    private static boolean waitsForItsNode(Draft draft, Service service, Place place) {
+        return place.slot() instanceof Slot.OnNode(var node)
+                && draft.behind(node)
+                && !draft.spec(service).mode().job();
     }
 
     private static Standing.Stage afterService(Draft draft, Service service, Progress.Rolling rolling, Task task) {

@@ -2,10 +2,12 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
 import java.util.ArrayList;
@@ -76,7 +78,7 @@ final class Verdict {
         int hopeless = slots.count(Standing.Stage.HOPELESS);
         // A job starts its last slots when others are done; they never come if those hang.
         boolean more = hopeless == 0 && slots.all().size() < expected(draft, service);
-        if (watches || more) {
+        if (watches || more || onlyOnNodesBehind(draft, service)) {
             return Optional.empty();
         }
         if (hopeless > 0) {
@@ -89,6 +91,21 @@ final class Verdict {
             return Optional.of(new Progress.Paused(rolling.direction(), why, draft.now(), true));
         }
         return Optional.of(end(draft, rolling));
+    }
+
+    /** Whether all nodes of a global service are behind: to leave them out would be to have done nothing. */
+    private static boolean onlyOnNodesBehind(Draft draft, Service service) {
+        var spec = draft.spec(service);
+        if (service.stopped() || !(spec.mode() instanceof Mode.Global || spec.mode() instanceof Mode.GlobalJob)) {
+            return false;
+        }
+        var nodes = draft.state()
+                .nodes()
+                .values()
+                .filter(node -> node.availability() == Node.Availability.ACTIVE)
+                .filter(Constraints.all(spec.placement().constraints()))
+                .toList();
+        return nodes.stream().anyMatch(Node::behind) && nodes.stream().noneMatch(Node::takesNewTasks);
     }
 
     private static Progress end(Draft draft, Progress.Rolling rolling) {

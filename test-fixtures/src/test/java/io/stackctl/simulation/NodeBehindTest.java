@@ -8,6 +8,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.spec.Constraint;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
 import java.time.Duration;
@@ -75,6 +76,49 @@ class NodeBehindTest {
 
         assertThat(lag(STALLED)).isEqualTo(Lag.NONE);
         assertThat(serving()).containsExactlyInAnyOrder(GOOD, STALLED);
+    }
+
+    @Test
+    void anUpdateOfAGlobalServiceThatBeginsThereReachesTheOthers() {
+        var web = web().mode(new Mode.Global())
+                .update(SpecBuilder.rollout(1, Rollout.Order.STOP_FIRST, Rollout.OnFailure.PAUSE));
+        deploy(web);
+        var first = world.agents.firstKey();
+
+        agent(first).stall();
+        deploy(web.image("good:2"));
+
+        assertThat(progress()).isEqualTo(Progress.SETTLED);
+        assertThat(serving()).containsExactly(world.agents.lastKey());
+        assertThat(world.tasks())
+                .filteredOn(Task::staying)
+                .extracting(task -> world.state.spec(task.spec()).container().image())
+                .containsOnly("good:2");
+    }
+
+    @Test
+    void aGlobalServiceThatHasNoOtherNodeWaitsForIt() {
+        agent(STALLED).stall();
+        deploy(web().mode(new Mode.Global())
+                .constraint(new Constraint("node.id", Constraint.Operator.EQUAL, STALLED.value())));
+        assertThat(progress()).isInstanceOf(Progress.Rolling.class);
+
+        agent(STALLED).catchUp();
+        run(60);
+
+        assertThat(progress()).isEqualTo(Progress.SETTLED);
+        assertThat(serving()).containsExactly(STALLED);
+    }
+
+    @Test
+    void itIsBehindForTheNextLeaderToo() {
+        agent(STALLED).stall();
+        deploy(web().replicas(1));
+
+        world.leader.change();
+        run(5);
+
+        assertThat(lag(STALLED)).isEqualTo(Lag.BEHIND);
     }
 
     @Test

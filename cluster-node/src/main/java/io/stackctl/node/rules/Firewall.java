@@ -25,9 +25,6 @@ public final class Firewall {
     private final String name;
     private final boolean wanted;
 
-    /** Keeps {@link #check} from putting back what {@link #remove} takes away. Taken before this object's own lock. */
-    private final Object upkeep = new Object();
-
     private Optional<Parts> parts = Optional.empty();
     private Optional<NodeRules> before = Optional.empty();
     private Optional<Forwarding> forwarding = Optional.empty();
@@ -201,16 +198,15 @@ public final class Firewall {
      * followed meanwhile.
      */
     public void check() throws IOException {
-        synchronized (upkeep) {
-            var own = inUse();
-            if (own.isPresent()) {
-                var now = accept(own.get(), Optional.of(forwarding()));
-                synchronized (this) {
-                    forwarding = Optional.of(now);
-                }
-                own.get().table().check();
-                own.get().ipv6().check();
+
+        var own = inUse();
+        if (own.isPresent()) {
+            var now = accept(own.get(), Optional.of(forwarding()));
+            synchronized (this) {
+                forwarding = Optional.of(now);
             }
+            own.get().table().check();
+            own.get().ipv6().check();
         }
     }
 
@@ -219,13 +215,7 @@ public final class Firewall {
     }
 
     /** The node is in no cluster any more. What other daemons of this machine need stays. */
-    public void remove() throws IOException {
-        synchronized (upkeep) {
-            removeParts();
-        }
-    }
-
-    private synchronized void removeParts() throws IOException {
+    public synchronized void remove() throws IOException {
         if (isThere()) {
             var own = parts.orElseThrow();
             own.table().remove();

@@ -69,9 +69,20 @@ final class Ipv6Firewall {
     }
 
     /** Puts back what others have taken away. */
-    synchronized void check() throws IOException {
-        if (!before.bridges().isEmpty()) {
-            passes = accept.holdForwarded();
+    void check() throws IOException {
+        // Not under the lock: the program may wait for others, and no change is to wait with it.
+        if (isInUse()) {
+            restore(accept.holdForwarded());
+        }
+    }
+
+    private synchronized boolean isInUse() {
+        return !before.bridges().isEmpty();
+    }
+
+    private synchronized void restore(boolean accepted) throws IOException {
+        if (isInUse()) {
+            passes = accepted;
             table.check();
             bridges.restore(before.bridges());
         }

@@ -45,7 +45,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
     static List<SlotView> of(StackStatus status, ServiceState service, Slots slots) {
         var views = new ArrayList<SlotView>();
         for (var place : slots.kept()) {
-            if (!(place.slot() instanceof Slot.OnNode(NodeId id) && isDown(id, status.nodes()))) {
+            if (!(place.slot() instanceof Slot.OnNode(NodeId id) && isLeftOut(id, status.nodes()))) {
                 views.add(of(service, place, status.at()));
             }
         }
@@ -55,10 +55,10 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
         return List.copyOf(views);
     }
 
-    /** What a global service has on such a node is not waited for. */
-    private static boolean isDown(NodeId id, List<Node> nodes) {
+    /** What a global service has on a node that is down or behind is not waited for. */
+    private static boolean isLeftOut(NodeId id, List<Node> nodes) {
         return nodes.stream()
-                .anyMatch(node -> node.id().equals(id) && node.status().state() == Node.State.DOWN);
+                .anyMatch(node -> node.id().equals(id) && (node.status().state() == Node.State.DOWN || node.behind()));
     }
 
     private static SlotView of(ServiceState service, Place place, Instant now) {

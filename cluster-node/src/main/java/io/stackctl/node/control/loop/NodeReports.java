@@ -2,6 +2,7 @@ package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import java.time.Instant;
@@ -16,7 +17,7 @@ final class NodeReports {
             ClusterState state, NodeId id, Node.Description description, String address, Instant now) {
         return state.nodes().get(id).stream()
                 .map(node -> node.with(greeted(node.description(), description), now)
-                        .with(new Node.NodeStatus(Node.State.READY, "", address), now))
+                        .with(new Node.NodeStatus(Node.State.READY, Lag.of(node).message(), address), now))
                 .<Change>map(Change.PutNode::new)
                 .toList();
     }
