@@ -1,7 +1,8 @@
 use strict; use warnings; use IO::Socket::INET; use IO::Socket::IP; use IO::Select;
-# serve NAME PORT [ADDRESS]: tells its name and the client's address for each line and datagram. After the line "stay" it never closes its side.
+# serve NAME PORT [ADDRESS]: tells its name and the client's address for each line and datagram. After the line "stay" it never closes its side;
+#   the line "release" has it say "late" on all such connections.
 # ask tcp|udp HOST PORT [COUNT]: what each new connection hears.
-# talk tcp|udp HOST PORT: one connection; passes on what it reads, and tells the answers.
+# talk tcp|udp HOST PORT: one connection; passes on what it reads, and tells the answers. "shut" closes its side, "hear" only listens.
 # A HOST or ADDRESS with colons is of IPv6. Without an ADDRESS connections of both kinds are served; datagrams are of IPv4.
 my ($verb, @a) = @ARGV; $| = 1; $SIG{PIPE} = 'IGNORE';
 if ($verb eq 'serve') {
@@ -17,7 +18,11 @@ if ($verb eq 'serve') {
         for my $s ($all->can_read) {
             if ($s == $tcp || $s == $tcp6) { my $c = $s->accept or next; $all->add($c); }
             elsif ($s == $udp) { my $from = $udp->recv(my $x, 100); my (undef, $ip) = sockaddr_in($from); $udp->send("$name " . inet_ntoa($ip), 0, $from); }
-            elsif (sysread($s, my $x, 100)) { $stay{$s} = $s if $x =~ /stay/; syswrite($s, "$name " . ($s->peerhost // '?') . "\n"); }
+            elsif (sysread($s, my $x, 100)) {
+                $stay{$s} = $s if $x =~ /stay/;
+                if ($x =~ /release/) { syswrite($_, "late\n") for values %stay; }
+                syswrite($s, "$name " . ($s->peerhost // '?') . "\n");
+            }
             else { $all->remove($s); close $s unless $stay{$s}; }
         }
     }
@@ -27,7 +32,9 @@ my ($proto, $host, $port, $count) = @a;
 if ($verb eq 'talk') {
     my $s = kind($host)->new(PeerAddr => $host, PeerPort => $port, Proto => $proto, Timeout => 5) or die $!;
     while (my $line = <STDIN>) {
-        syswrite($s, $line);
+        if ($line eq "shut\n") { shutdown $s, 1; print $line; next; }
+        if ($line ne "hear\n") { syswrite($s, $line); }
+        elsif (!IO::Select->new($s)->can_read(5)) { print "silence\n"; next; }
         my $length = sysread($s, my $answer, 100);
         chomp $answer if $length;
         print $length ? "$answer\n" : "ended\n";

@@ -63,7 +63,7 @@ final class Ipv6Table {
 
     private Ruleset replace(Ruleset next) throws IOException {
         try {
-            var _ = nft.run(next.whole(start), "-f", "-");
+            WholeTable.tell(nft, next, start);
             return next;
         } catch (IOException failure) {
             var plain = Ipv6Text.of(table, wanted, false);

@@ -75,7 +75,8 @@ final class KernelTable {
         wanted = Optional.of(rules);
         var next = held.map(known -> known.next(transit, rules))
                 .orElseGet(() -> TableContent.of(table, transit, rules, patient));
-        if (held.isPresent()) {
+        if (held.isPresent()
+                && held.get().ruleset().frame().equals(next.ruleset().frame())) {
             var changes = next.ruleset().since(held.get().ruleset(), start);
             if (changes.isEmpty() || takes(changes)) {
                 held = Optional.of(next);
@@ -99,7 +100,7 @@ final class KernelTable {
 
     private TableContent replace(NodeRules rules, TableContent next) throws IOException {
         try {
-            var _ = nft.run(next.ruleset().whole(start), "-f", "-");
+            WholeTable.tell(nft, next.ruleset(), start);
             return next;
         } catch (IOException failure) {
             var plain = TableContent.of(table, transit, rules, false);

@@ -3,11 +3,13 @@ package io.stackctl.node.rules;
 import io.stackctl.cluster.Table;
 import io.stackctl.spec.Immutable;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +27,9 @@ record Ruleset(
         String frame,
         Table<String, Spread> spreads,
         SortedMap<String, Table<String, String>> elements) {
+    private static final Pattern CHAIN = Pattern.compile("(?m)^\\s*chain (\\S+) \\{");
+    private static final Pattern SET = Pattern.compile("(?m)^\\s*(set|map) (\\S+) \\{");
+
     /** Of a table for IPv4. */
     Ruleset(
             String table,
@@ -40,8 +45,33 @@ record Ruleset(
 
     /** Replaces whatever the table held, in one step; {@code start}: see {@link Spread#text}. */
     String whole(IntUnaryOperator start) {
-        var text = new StringBuilder(removal(family, table));
-        text.append("table ").append(name()).append(" {\n").append(frame).append("}\n");
+        return removal(family, table) + declared() + content(start);
+    }
+
+    /** The same without deleting the table, which has these chains now. */
+    String refill(List<String> there, IntUnaryOperator start) {
+        var text = new StringBuilder("flush table " + name() + "\n").append(declared());
+        SET.matcher(frame)
+                .results()
+                .forEach(set -> text.append("flush %s %s %s\n".formatted(set.group(1), name(), set.group(2))));
+        var framed = chains(frame);
+        there.stream()
+                .filter(chain -> !framed.contains(chain) && !spreads.contains(chain))
+                .forEach(chain -> text.append("delete chain %s %s\n".formatted(name(), chain)));
+        return text.append(content(start)).toString();
+    }
+
+    /** The names of those that a text of nftables declares. */
+    static List<String> chains(String text) {
+        return CHAIN.matcher(text).results().map(chain -> chain.group(1)).toList();
+    }
+
+    private String declared() {
+        return "table " + name() + " {\n" + frame + "}\n";
+    }
+
+    private String content(IntUnaryOperator start) {
+        var text = new StringBuilder();
         spreads.forEach((name, spread) -> text.append(made(name, spread, start)));
         elements.forEach((set, all) -> {
             var some = new TreeMap<String, String>();

@@ -63,7 +63,7 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
 
     /** What becomes of chains and sets. */
     private final class Change {
-        private final String first = patient ? "ct timeout set \"patient\"" : "";
+        private final String first = patient ? TableText.BE_PATIENT : "";
         private final SortedMap<String, Table<String, String>> elements;
         private Table<String, Spread> spreads;
 

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /*
- * The order of the hooks: zone -300, connection tracking -200, guard -150, returned -120, asked -110, Docker's own translation -100.
+ * The order of the hooks: zoned -300, connection tracking -200, guard -150, returned -120, asked -110, Docker's own translation -100.
  *
  * A connection that a client makes to a published port of this node gets our ConnectionMark. One that another node passes on gets it
  * with the number of that node, to which its answers go back: so the task sees the client's own address. The same mark opens Docker's
@@ -54,6 +54,8 @@ final class TableText {
              ct timeout patient { protocol tcp; l3proto ip; policy = { established: 432000, close_wait: 43200, fin_wait: 43200 }; }
             """;
 
+    static final String BE_PATIENT = "ct timeout set \"patient\"";
+
     private final String transit;
     private final NodeRules rules;
     private final boolean patient;
@@ -81,6 +83,7 @@ final class TableText {
                 + chain("asked", "nat hook prerouting priority -110", asked())
                 + chain("refused", "filter hook input priority -10", refused())
                 + chain("unheard", "filter hook output priority -150", unheard())
+                + (patient ? chain("proxied", "filter hook output priority -150", proxied()) : "")
                 + chain(
                         "fitted",
                         "filter hook forward priority -150",
@@ -143,7 +146,7 @@ final class TableText {
                   counter drop
                  }
                 """.formatted(ConnectionMark.text(ConnectionMark.OURS))
-                + chain("zone", "filter hook prerouting priority -300", zone)
+                + chain("zoned", "filter hook prerouting priority -300", zone)
                 + chain(
                         "guard",
                         "filter hook prerouting priority -150",
@@ -197,6 +200,7 @@ final class TableText {
                 "iifname \"" + transit + "\" return",
                 "iifname . ip daddr vmap @services",
                 // Nobody serves: the socket of a published port holds the connection.
+                patient ? "ip daddr @addresses " + BE_PATIENT : "",
                 "ip daddr @addresses meta l4proto tcp ct mark set " + ConnectionMark.text(ConnectionMark.OURS)
                         + " redirect to :ip daddr . tcp dport map @waiting",
                 resolver,
@@ -222,6 +226,13 @@ final class TableText {
                 "ct original ip daddr @addresses ct status dnat accept",
                 "iifname @internal meta l4proto tcp meta l4proto . th dport @held reject with tcp reset",
                 "iifname @internal meta l4proto . th dport @held reject");
+    }
+
+    /** The proxy's own connections: a late answer on one that was forgotten would be refused as a stranger's. */
+    private List<String> proxied() {
+        return List.of(
+                "ct state new oifname \"" + transit + "\" " + BE_PATIENT,
+                "ct state new oifname @bridges " + BE_PATIENT);
     }
 
     /** Who asks for a name while the daemon restarts asks again soon, but for a program that was told that nobody listens. */

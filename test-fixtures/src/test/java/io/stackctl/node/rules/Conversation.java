@@ -24,8 +24,13 @@ final class Conversation implements AutoCloseable {
 
     /** The answer to a line: the container's name and what it sees of the client, or that the connection has ended. */
     String say() {
+        return say("x");
+    }
+
+    /** The same for a line that means something to {@code peer.pl}. */
+    String say(String line) {
         try {
-            said.write("x\n");
+            said.write(line + "\n");
             said.flush();
             return String.valueOf(heard.readLine());
         } catch (IOException e) {
