@@ -47,7 +47,7 @@ public final class Deploys {
         }
     }
 
-    static Node node(String id) {
+    public static Node node(String id) {
         return new Node(
                 new NodeId(id),
                 1,

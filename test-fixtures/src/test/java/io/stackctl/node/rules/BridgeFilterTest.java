@@ -1,0 +1,53 @@
+package io.stackctl.node.rules;
+
+import static io.stackctl.node.rules.ServiceAddressTest.address;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.NodeId;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A host with a bridge of ours and one of virtual machines, whose packets its firewall would drop if it saw them. */
+@Tag("e2e")
+class BridgeFilterTest {
+    private static final String OF_ALL_BRIDGES = "/proc/sys/net/bridge/bridge-nf-call-iptables";
+
+    /** A process on the host, for it reads and writes that one's /sys. */
+    static final class Node {
+        private Node() {}
+
+        public static void main(String[] arguments) throws IOException {
+            new Firewall(new NodeId("test")).follow(ServiceAddressTest.rules(address("10.5.0.2")));
+        }
+    }
+
+    @Test
+    void theFirewallSeesThePacketsOfOurBridgesAlone() {
+        try (var hosts = WiredHosts.of("""
+                host 1
+                bridge 1 br-0123456789ab 10.5.0
+                container 1 br-0123456789ab 10.5.0.2 task
+                container 1 br-0123456789ab 10.5.0.4 client
+                bridge 1 virbr0 10.6.0
+                container 1 virbr0 10.6.0.2 guest
+                container 1 virbr0 10.6.0.3 neighbour
+                ip netns exec h1 nft 'table ip own { chain passing { type filter hook forward priority 0; ip saddr 10.6.0.0/24 drop; }; }'
+                """)) {
+            hosts.run("h1", "echo 0 > " + OF_ALL_BRIDGES);
+
+            hosts.run(
+                    "h1",
+                    "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' '%s'"
+                            .formatted(
+                                    System.getProperty("java.home"),
+                                    System.getProperty("java.class.path"),
+                                    Node.class.getName()));
+
+            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("task 10.5.0.4");
+            assertThat(hosts.ask("neighbour", "tcp", "10.6.0.2", 80, 1)).containsExactly("guest 10.6.0.3");
+            hosts.run("h1", "echo 1 > " + OF_ALL_BRIDGES);
+            assertThat(hosts.ask("neighbour", "tcp", "10.6.0.2", 80, 1)).containsExactly("timeout");
+        }
+    }
+}
