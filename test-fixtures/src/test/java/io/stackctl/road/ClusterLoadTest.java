@@ -3,6 +3,7 @@ package io.stackctl.road;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.TestImages;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -86,6 +87,29 @@ class ClusterLoadTest {
                     load.update(order, REPLICAS);
                 }
                 load.rollback();
+            }
+            assertNothingFailed(load);
+        }
+    }
+
+    /** Every machine gets and loses a bridge, a tunnel, a service address and published ports. */
+    @Test
+    void noRequestFailsWhileAnotherStackIsDeployedAndRemoved() throws IOException {
+        try (var load = begin()) {
+            var before = cluster.containers();
+            for (int i = 0; i < UPDATES; i++) {
+                cluster.deployed(cluster.leader(), "other", """
+                        services:
+                          web:
+                            image: %s
+                            ports: ["8091:80", "8091:80/udp"]
+                            deploy: {mode: global, update_config: {monitor: 1s}}
+                        """.formatted(TestImages.ECHO));
+                cluster.leader().good("rm", "other");
+                Await.until(
+                        "its containers are gone",
+                        LabCluster.LIMIT,
+                        () -> cluster.containers().equals(before));
             }
             assertNothingFailed(load);
         }
