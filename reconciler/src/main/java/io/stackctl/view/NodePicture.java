@@ -7,6 +7,7 @@ import io.stackctl.cluster.Table;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.PortSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,5 +71,15 @@ public record NodePicture(
     public NodePicture with(SortedMap<NetworkId, DnsZone> otherZones, List<Frontend> otherFrontends) {
         return new NodePicture(
                 revision, node, tasks, networks, otherZones, otherFrontends, endpoints, transit, services);
+    }
+
+    /** A service whose port was in host mode until now: its own containers have the port for as long as they run. */
+    public boolean isHeldByOwnTask(Frontend frontend) {
+        return tasks.values().stream()
+                .filter(task -> task.key().service().equals(frontend.service()))
+                .flatMap(task -> task.spec().ports().stream())
+                .anyMatch(port -> port.mode() == PortSpec.PublishMode.HOST
+                        && port.protocol() == frontend.protocol()
+                        && port.published().equals(Optional.of(frontend.port())));
     }
 }

@@ -259,7 +259,7 @@ public final class Worker implements AutoCloseable {
             return;
         }
         tools.networks().want(picture.networks());
-        tools.publications().want(picture.frontends());
+        tools.publications().want(picture);
         for (var task : picture.tasks().values()) {
             var running = runners.get(task.key());
             if (running == null) {

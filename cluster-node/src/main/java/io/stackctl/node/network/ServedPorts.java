@@ -124,7 +124,7 @@ final class ServedPorts {
                 port.protocol().toString(),
                 port.address().filter(address -> !address.isAnyLocalAddress()).flatMap(ServedPorts::address),
                 port.port(),
-                held || isHeldByOwnTask(frontend),
+                held || picture.isHeldByOwnTask(frontend),
                 // The kernel writes nothing into a stream.
                 direct && reached && !frontend.proxyProtocol() ? everywhere : List.of(),
                 passedOnBy(frontend),
@@ -166,16 +166,6 @@ final class ServedPorts {
                         .map(way -> new Target(way.own(), frontend.port()))
                         .toList()
                 : List.of();
-    }
-
-    /** A service whose port was in host mode until now: its own containers have the port for as long as they run. */
-    private boolean isHeldByOwnTask(io.stackctl.view.Frontend frontend) {
-        return picture.tasks().values().stream()
-                .filter(task -> task.key().service().equals(frontend.service()))
-                .flatMap(task -> task.spec().ports().stream())
-                .anyMatch(port -> port.mode() == PortSpec.PublishMode.HOST
-                        && port.protocol() == frontend.protocol()
-                        && port.published().equals(Optional.of(frontend.port())));
     }
 
     /** The table knows nothing of IPv6, and of what a machine says to itself. */

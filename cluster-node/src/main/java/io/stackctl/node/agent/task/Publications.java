@@ -4,28 +4,33 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.view.Frontend;
+import io.stackctl.view.NodePicture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What services publish, and whether this node can serve it. */
 public final class Publications {
     private final PortProbe probe;
     private volatile Map<ServiceId, List<Frontend>> wanted = Map.of();
+    private volatile Predicate<Frontend> heldByOwnTask = _ -> false;
 
     public Publications(PortProbe probe) {
         this.probe = probe;
     }
 
-    public void want(List<Frontend> frontends) {
-        wanted = frontends.stream().collect(Collectors.groupingBy(Frontend::service));
+    public void want(NodePicture picture) {
+        heldByOwnTask = picture::isHeldByOwnTask;
+        wanted = picture.frontends().stream().collect(Collectors.groupingBy(Frontend::service));
     }
 
     /** Why a task of the service would wait here for connections that cannot come; empty when they can. */
     Optional<String> obstacle(ServiceId service) {
         return wanted.getOrDefault(service, List.of()).stream()
+                .filter(heldByOwnTask.negate())
                 .flatMap(frontend -> probe.obstacle(frontend).stream())
                 .findFirst();
     }
