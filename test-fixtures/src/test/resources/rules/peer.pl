@@ -2,7 +2,7 @@ use strict; use warnings; use IO::Socket::INET; use IO::Socket::IP; use IO::Sele
 # serve NAME PORT [ADDRESS]: tells its name and the client's address for each line and datagram. After the line "stay" it never closes its side;
 #   the line "release" has it say "late" on all such connections.
 # ask tcp|udp HOST PORT [COUNT]: what each new connection hears.
-# talk tcp|udp HOST PORT: one connection; passes on what it reads, and tells the answers. "shut" closes its side, "hear" only listens.
+# talk tcp|udp HOST PORT [FROM]: one connection, from that port; passes on what it reads, and tells the answers. "shut" closes its side, "hear" only listens.
 # A HOST or ADDRESS with colons is of IPv6. Without an ADDRESS connections of both kinds are served; datagrams are of IPv4.
 my ($verb, @a) = @ARGV; $| = 1; $SIG{PIPE} = 'IGNORE';
 if ($verb eq 'serve') {
@@ -30,7 +30,7 @@ if ($verb eq 'serve') {
 sub kind { $_[0] =~ /:/ ? 'IO::Socket::IP' : 'IO::Socket::INET' }
 my ($proto, $host, $port, $count) = @a;
 if ($verb eq 'talk') {
-    my $s = kind($host)->new(PeerAddr => $host, PeerPort => $port, Proto => $proto, Timeout => 5) or die $!;
+    my $s = kind($host)->new(PeerAddr => $host, PeerPort => $port, Proto => $proto, Timeout => 5, $a[3] ? (LocalPort => $a[3], ReuseAddr => 1) : ()) or die $!;
     while (my $line = <STDIN>) {
         if ($line eq "shut\n") { shutdown $s, 1; print $line; next; }
         if ($line ne "hear\n") { syswrite($s, $line); }

@@ -273,4 +273,18 @@ class PublishedPortsTest {
                     .hasSize(3);
         }
     }
+
+    /** A balancer may use one port for a connection to each host, and both may come to one task. */
+    @Test
+    void connectionsFromOnePortByTwoHostsAreKeptApart() throws IOException {
+        hold(1, List.of(new Target(transit(2), 2000)), List.of());
+        hold(3, List.of(new Target(transit(2), 2000)), List.of());
+
+        try (var first = hosts.talkFrom("h9", 20_000, "192.0.2.1", 8080)) {
+            assertThat(first.say()).isEqualTo("three 192.0.2.9");
+            try (var second = hosts.talkFrom("h9", 20_000, "192.0.2.3", 8080)) {
+                assertThat(List.of(second.say(), first.say())).containsOnly("three 192.0.2.9");
+            }
+        }
+    }
 }

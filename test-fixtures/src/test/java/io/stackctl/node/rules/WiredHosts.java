@@ -88,6 +88,19 @@ final class WiredHosts implements AutoCloseable {
                 in(where, Commands.path("perl", "perl-base"), PEER, "talk", protocol, host, Integer.toString(port)));
     }
 
+    /** The same by TCP, from that port of the client. */
+    Conversation talkFrom(String where, int from, String host, int port) {
+        return new Conversation(in(
+                where,
+                Commands.path("perl", "perl-base"),
+                PEER,
+                "talk",
+                "tcp",
+                host,
+                Integer.toString(port),
+                Integer.toString(from)));
+    }
+
     @Override
     public void close() {
         namespaces.close();
