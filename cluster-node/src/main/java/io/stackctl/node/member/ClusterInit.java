@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.ClusterSettings;
+import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -45,6 +46,12 @@ public final class ClusterInit {
      * what either cluster made would fail in the other.
      */
     private static final Subnet BESIDE_SWARM = Subnet.parse("10.128.0.0/9").orElseThrow();
+
+    /** For the addresses between nodes, the best first. None lies in the default pool, or where an engine makes networks by itself. */
+    private static final List<Subnet> DATA_PATH_RANGES = List.of(
+            ClusterSettings.DATA_PATH_RANGE,
+            Subnet.parse("198.18.0.0/16").orElseThrow(),
+            Subnet.parse("172.16.0.0/16").orElseThrow());
 
     private static final int DEFAULT_POOL_PREFIX = 24;
     private static final int DEFAULT_TASK_HISTORY = 5;
@@ -116,7 +123,7 @@ public final class ClusterInit {
                 trust(request, life),
                 request.getAutolock() ? Optional.of(UnlockKey.create()) : Optional.empty(),
                 dataPathPort,
-                dataPathRange(request, pools),
+                dataPathRange(request, pools, new MachineNetworks(Path.of("/")).besides(List.of())),
                 request.getWireguardPort());
     }
 
@@ -165,14 +172,19 @@ public final class ClusterInit {
         return pools;
     }
 
-    private static Subnet dataPathRange(InitClusterRequest request, List<Subnet> pools) throws StatusException {
+    /** Whoever names no range is never refused: where none is free the usual one stays, and {@code doctor} says so. */
+    static Subnet dataPathRange(InitClusterRequest request, List<Subnet> pools, HostNetworks machine)
+            throws StatusException {
         if (request.getDataPathRange().isEmpty()) {
-            return ClusterSettings.DATA_PATH_RANGE;
+            return DATA_PATH_RANGES.stream()
+                    .filter(range -> DataPathCheck.ofNew(pools, machine, range).isEmpty())
+                    .findFirst()
+                    .orElse(ClusterSettings.DATA_PATH_RANGE);
         }
         var range = Subnet.parse(request.getDataPathRange())
                 .orElseThrow(
                         () -> invalid("invalid range " + request.getDataPathRange() + ": give it as 198.19.0.0/16"));
-        var trouble = DataPathCheck.ofNew(pools, new MachineNetworks(Path.of("/")).besides(List.of()), range);
+        var trouble = DataPathCheck.ofNew(pools, machine, range);
         if (trouble.isPresent()) {
             throw invalid(trouble.get());
         }

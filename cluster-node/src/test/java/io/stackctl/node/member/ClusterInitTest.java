@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.request.FoundCluster;
 import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.spec.Subnet;
 import io.stackctl.wire.proto.InitClusterRequest;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,5 +86,22 @@ class ClusterInitTest {
                         "UDP port 4789 cannot have the packets of encrypted networks and those of others");
         assertThat(read(InitClusterRequest.newBuilder().setDataPathPort(4788)).dataPathPort())
                 .isEqualTo(4788);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.0/8, 192.168.1.0/24, 198.19.0.0/16",
+        "10.0.0.0/8, 198.19.249.0/24, 198.18.0.0/16",
+        "198.19.0.0/16, 192.168.1.0/24, 198.18.0.0/16",
+        "10.0.0.0/8, 198.18.0.0/15, 172.16.0.0/16",
+        "172.16.0.0/12, 198.18.0.0/15, 198.19.0.0/16"
+    })
+    void aRangeThatNobodyNamedIsAFreeOneAndNeverRefused(String pool, String route, String range) throws Exception {
+        var machine = HostNetworks.of(List.of(), Subnet.parse(route).stream().toList());
+        assertThat(ClusterInit.dataPathRange(
+                        InitClusterRequest.getDefaultInstance(),
+                        Subnet.parse(pool).stream().toList(),
+                        machine))
+                .hasToString(range);
     }
 }
