@@ -2,6 +2,7 @@ package io.stackctl.schedule;
 
 import io.stackctl.cluster.Node;
 import io.stackctl.spec.Constraint;
+import io.stackctl.spec.Placement;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,6 +32,11 @@ public final class Constraints {
 
     public static boolean matches(Constraint constraint, Node node) {
         return matcher(constraint).test(node);
+    }
+
+    /** The nodes that the constraints and the platforms allow. */
+    public static Predicate<Node> allowed(Placement placement) {
+        return all(placement.constraints()).and(node -> Filters.runsOn(placement, node));
     }
 
     /** The same as {@link #match}, with the keys looked up once: for many nodes. */

@@ -86,9 +86,7 @@ enum Filter {
     PLATFORM("unsupported platform on 1 node", "unsupported platform on %d nodes") {
         @Override
         boolean passes(Demand demand, Seat seat) {
-            var offered = seat.node().description().platform();
-            return Filters.runs(demand.placement().platforms(), offered)
-                    && Filters.runs(demand.placement().imagePlatforms(), offered);
+            return Filters.runsOn(demand.placement(), seat.node());
         }
 
         @Override

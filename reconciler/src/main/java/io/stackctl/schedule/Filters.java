@@ -1,6 +1,7 @@
 package io.stackctl.schedule;
 
 import io.stackctl.cluster.Node;
+import io.stackctl.spec.Placement;
 import io.stackctl.spec.Platform;
 import io.stackctl.spec.Resources;
 import java.util.List;
@@ -48,6 +49,11 @@ final class Filters {
                 && Filter.PLUGINS.passes(demand, seat)
                 && constraints.test(seat.node())
                 && Filter.PLATFORM.passes(demand, seat);
+    }
+
+    static boolean runsOn(Placement placement, Node node) {
+        var offered = node.description().platform();
+        return runs(placement.platforms(), offered) && runs(placement.imagePlatforms(), offered);
     }
 
     /** Whether one of the platforms is the node's, if there are any; an empty field stands for any. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.FreePorts;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -82,8 +83,16 @@ class RecordedExchangesTest {
         docker.good("config", "create", "one", "content");
         service(docker, "--name", "first", "a:1");
         service(docker, "--name", "web", "--network", "front", "--secret", "one", "--config", "one", "a:1");
-        service(docker, "--name", "port", "--mode", "global", "--publish", "mode=host,target=80,published=8081", "a:1");
-        service(docker, "--name", "vip", "--network", "front", "--publish", "8080:80", "a:1");
+        service(
+                docker,
+                "--name",
+                "port",
+                "--mode",
+                "global",
+                "--publish",
+                "mode=host,target=80,published=" + FreePorts.next(),
+                "a:1");
+        service(docker, "--name", "vip", "--network", "front", "--publish", FreePorts.next() + ":80", "a:1");
         service(docker, "--name", "job", "--mode", "replicated-job", "a:1");
         docker.good("service", "update", "--detach", "--env-add", "A=1", "web");
         Await.until(

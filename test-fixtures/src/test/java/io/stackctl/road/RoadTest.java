@@ -206,10 +206,20 @@ class RoadTest {
     @Test
     void aPortOfAnotherProcessIsNamedAndServedOnceThatProcessHasLetGoOfIt() throws Exception {
         try (var stranger = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            var holder = "port " + stranger.getLocalPort() + "/tcp is in use (127.0.0.1) by java (pid ";
+            var refused = deploy(stack(TestImages.ECHO));
+            assertThat(refused.code()).as(refused.all()).isEqualTo(1);
+            assertThat(refused.errors()).contains(holder);
+            assertThat(machine.ask("ls").output()).doesNotContain("demo");
+
+            // Without tasks it is a warning. After that the port is not new, as one that is taken later.
+            var idle = machine.write("idle.yml", stack(TestImages.ECHO).replace("replicas: 2", "replicas: 0"));
+            assertThat(machine.ask("deploy", "--detach", "-c", idle.toString(), "demo")
+                            .errors())
+                    .contains("WARNING: service demo_web", holder);
             var file = machine.write("stack.yml", stack(TestImages.ECHO)).toString();
             assertThat(machine.ask("deploy", "--detach", "-c", file, "demo").code())
                     .isZero();
-            var holder = "port " + stranger.getLocalPort() + "/tcp is in use (127.0.0.1) by java (pid ";
             Await.until(
                     "the tasks say who has their port",
                     LIMIT,

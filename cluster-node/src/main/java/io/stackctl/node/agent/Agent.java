@@ -5,6 +5,8 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
+import io.stackctl.node.agent.probe.HostProber;
+import io.stackctl.node.agent.probe.ProbeAnswers;
 import io.stackctl.node.agent.probe.ProbeLimits;
 import io.stackctl.node.agent.probe.WayProber;
 import io.stackctl.node.agent.task.Reporter;
@@ -39,6 +41,7 @@ public final class Agent implements AutoCloseable {
     private final NodeDescriber describer;
     private final ClientRequests clients;
     private final WayProber ways;
+    private final HostProber host;
     private final Follower follower;
     private final News redescribe = new News();
     private final Thread sessions;
@@ -97,6 +100,7 @@ public final class Agent implements AutoCloseable {
                 new TaskLogs(settings.owner().node(), link, worker, runtime),
                 new TaskCommands(link, worker, runtime, worker.processes()));
         this.ways = new WayProber(settings.owner().node(), ProbeLimits.PORT, plane::encryptedWay);
+        this.host = new HostProber(plane::holder, plane::firewallFaults);
         this.follower = new Follower(worker, reporter, plane, disk, this::followed);
         this.sessions = Thread.ofVirtual().name("sessions").unstarted(this::keepSession);
         this.descriptions = Thread.ofVirtual().name("descriptions").unstarted(this::keepDescribing);
@@ -193,7 +197,8 @@ public final class Agent implements AutoCloseable {
     /** Holds one session until it ends; what ended it. */
     private String session(Pauses pauses) throws InterruptedException {
         try (var open = link.open()) {
-            var session = new AgentSession(settings.owner(), open, worker, reporter, follower, clients, ways);
+            var session = new AgentSession(
+                    settings.owner(), open, worker, reporter, follower, clients, new ProbeAnswers(ways, host));
             session.hello(
                     settings.incarnation(),
                     settings.address(),

@@ -6,7 +6,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.node.agent.link.ArrivingContents;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
-import io.stackctl.node.agent.probe.WayProber;
+import io.stackctl.node.agent.probe.ProbeAnswers;
 import io.stackctl.node.agent.task.Logins;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.thread.News;
@@ -30,7 +30,6 @@ import io.stackctl.wire.proto.Goodbye;
 import io.stackctl.wire.proto.Heartbeat;
 import io.stackctl.wire.proto.Hello;
 import io.stackctl.wire.proto.ManagerMessage;
-import io.stackctl.wire.proto.ProbeReport;
 import io.stackctl.wire.proto.Reports;
 import io.stackctl.wire.proto.Welcome;
 import java.time.Duration;
@@ -58,14 +57,13 @@ final class AgentSession {
     private final Reporter reporter;
     private final Follower follower;
     private final ClientRequests clients;
-    private final WayProber ways;
+    private final ProbeAnswers probes;
     private final News news = new News();
     private final CountDownLatch over = new CountDownLatch(1);
     private Optional<Revision> followed = Optional.empty();
     private Optional<Node.Description> description = Optional.empty();
     private Optional<Duration> goodbye = Optional.empty();
     private Optional<String> certified = Optional.empty();
-    private Optional<ProbeReport> probed = Optional.empty();
     private Optional<NodePicture> picture = Optional.empty();
     private Revision told = Revision.ZERO;
     private Optional<Node.Description> described = Optional.empty();
@@ -96,14 +94,14 @@ final class AgentSession {
             Reporter reporter,
             Follower follower,
             ClientRequests clients,
-            WayProber ways) {
+            ProbeAnswers probes) {
         this.owner = owner;
         this.session = session;
         this.worker = worker;
         this.reporter = reporter;
         this.follower = follower;
         this.clients = clients;
-        this.ways = ways;
+        this.probes = probes;
     }
 
     void hello(int incarnation, String address, Node.Description node, Revision revision)
@@ -119,7 +117,8 @@ final class AgentSession {
                         .setSentAt(TimeUnit.SECONDS.toNanos(greetedAt.getEpochSecond()) + greetedAt.getNano())
                         .setAddress(address)
                         .setTakesPieces(true)
-                        .setTakesCommands(true))
+                        .setTakesCommands(true)
+                        .setTakesHostQuestions(true))
                 .build());
     }
 
@@ -136,12 +135,6 @@ final class AgentSession {
     /** The node's certificate leads to that root, and the node believes it. */
     synchronized void certified(String root) {
         certified = Optional.of(root);
-        news.raise();
-    }
-
-    /** What this node found on the ways to others. Managers ask for one step after the other: an older answer is of no use. */
-    private synchronized void probed(ProbeReport report) {
-        probed = Optional.of(report);
         news.raise();
     }
 
@@ -215,7 +208,7 @@ final class AgentSession {
                 news.raise();
             }
             case LOGS, CANCEL_LOGS, COMMAND -> clients.take(message);
-            case PROBE -> Thread.startVirtualThread(() -> probed(ways.answer(message.getProbe())));
+            case PROBE, HOST_QUESTION -> probes.ask(message, news::raise);
             case HEARTBEAT -> acknowledged(message.getHeartbeat().getNumber());
             case STANDING -> {
                 goBy(message.getStanding().getHeartbeatMillis());
@@ -372,10 +365,9 @@ final class AgentSession {
             return Optional.of(
                     message.setCertified(Certified.newBuilder().setRoot(root)).build());
         }
-        if (probed.isPresent()) {
-            var report = probed.get();
-            probed = Optional.empty();
-            return Optional.of(message.setProbed(report).build());
+        var answer = probes.next();
+        if (answer.isPresent()) {
+            return answer;
         }
         return goodbye.map(back -> message.setGoodbye(Goodbye.newBuilder().setBackWithinSeconds(back.toSeconds()))
                 .build());

@@ -1,7 +1,9 @@
 package io.stackctl.node.agent;
 
 import io.stackctl.node.docker.JoinedContainer;
+import io.stackctl.node.rules.FirewallFaults;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.PortSpec;
 import io.stackctl.view.NodePicture;
 import java.io.IOException;
 import java.util.List;
@@ -31,5 +33,15 @@ public interface DataPlane {
      */
     default Optional<Boolean> encryptedWay(Ipv4Address other) {
         return Optional.empty();
+    }
+
+    /** The other program that has this published port here, as one line for the user. */
+    default Optional<String> holder(PortSpec port) {
+        return Optional.empty();
+    }
+
+    /** {@code tunnelPort}: UDP; empty when no other node sends there. */
+    default FirewallFaults firewallFaults(Optional<Integer> tunnelPort) {
+        return FirewallFaults.NONE;
     }
 }

@@ -33,6 +33,7 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.TickSource;
 import io.stackctl.node.control.operation.OperationService;
+import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.probe.WayService;
 import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.request.FoundCluster;
@@ -130,8 +131,9 @@ public final class ControlPlane implements AutoCloseable {
                 locks,
                 certificates,
                 diagnosis,
-                new AnsweringManagers(peers.quorum()));
-        this.ways = new WayService(publisher::state, agents.survey());
+                new AnsweringManagers(peers.quorum()),
+                new PortCheck(publisher::state, agents.hosts()));
+        this.ways = new WayService(publisher::state, agents.survey(), agents.hosts());
         this.freshness = new Freshness(peers.quorum());
         this.forwarding = new Forwarding(
                 self,

@@ -118,7 +118,16 @@ public final class IngressProxy implements AutoCloseable {
      * for it is the tables that say who gets it.
      */
     public Optional<String> probe(PublishedPort port) {
-        return listeners.keySet().stream().anyMatch(port::overlaps) ? Optional.empty() : Ports.probe(port);
+        return serves(port) ? Optional.empty() : Ports.probe(port);
+    }
+
+    /** The other program that has the port, as one line for the user. */
+    public Optional<String> holder(PublishedPort port) {
+        return serves(port) ? Optional.empty() : Ports.holder(port);
+    }
+
+    private boolean serves(PublishedPort port) {
+        return listeners.keySet().stream().anyMatch(port::overlaps);
     }
 
     /**

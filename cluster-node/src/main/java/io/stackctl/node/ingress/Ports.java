@@ -16,29 +16,38 @@ public final class Ports {
      * @return why the port cannot be had now, as one line for the user; empty if it is free
      */
     public static Optional<String> probe(PublishedPort port) {
+        return failure(port).map(cause -> BindReason.of(port, cause));
+    }
+
+    /** The same, only where somebody has the port: an address that this machine lacks is nobody's. */
+    static Optional<String> holder(PublishedPort port) {
+        return failure(port).filter(BindReason::isInUse).map(cause -> BindReason.of(port, cause));
+    }
+
+    private static Optional<IOException> failure(PublishedPort port) {
         return switch (port.protocol()) {
             case TCP -> probeTcp(port);
             case UDP -> probeUdp(port);
         };
     }
 
-    private static Optional<String> probeTcp(PublishedPort port) {
+    private static Optional<IOException> probeTcp(PublishedPort port) {
         try (var socket = new ServerSocket()) {
             // Connections that ended lately must not make a port look taken; the proxy binds in the same way.
             socket.setReuseAddress(true);
             socket.bind(port.socketAddress(), 1);
             return Optional.empty();
         } catch (IOException failure) {
-            return Optional.of(BindReason.of(port, failure));
+            return Optional.of(failure);
         }
     }
 
-    private static Optional<String> probeUdp(PublishedPort port) {
+    private static Optional<IOException> probeUdp(PublishedPort port) {
         try (var socket = new DatagramSocket(null)) {
             socket.bind(port.socketAddress());
             return Optional.empty();
         } catch (IOException failure) {
-            return Optional.of(BindReason.of(port, failure));
+            return Optional.of(failure);
         }
     }
 }

@@ -10,12 +10,14 @@ import io.stackctl.node.ingress.IngressProxy;
 import io.stackctl.node.metrics.NodeMeasures;
 import io.stackctl.node.rules.ClientPath;
 import io.stackctl.node.rules.Firewall;
+import io.stackctl.node.rules.FirewallFaults;
 import io.stackctl.node.rules.Forwarding;
 import io.stackctl.node.rules.GuestNetworks;
 import io.stackctl.node.rules.IncomingFilter;
 import io.stackctl.node.rules.Ipv6Port;
 import io.stackctl.node.tunnel.Tunnels;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.PortSpec;
 import io.stackctl.view.NodePicture;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -302,6 +304,16 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     @Override
     public synchronized Optional<String> obstacle(io.stackctl.view.Frontend frontend) {
         return ServedPorts.published(frontend).flatMap(ports::probe);
+    }
+
+    @Override
+    public synchronized Optional<String> holder(PortSpec port) {
+        return ServedPorts.published(port).flatMap(ports::holder);
+    }
+
+    @Override
+    public FirewallFaults firewallFaults(Optional<Integer> tunnelPort) {
+        return firewall.faults(RESOLVER_PORT, tunnelPort);
     }
 
     private void tell(List<BindFailure> failed) {

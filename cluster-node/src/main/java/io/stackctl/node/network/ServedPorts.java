@@ -194,9 +194,19 @@ final class ServedPorts {
 
     /** A port whose address cannot be read is not served at all: never on more addresses than the user wrote. */
     static Optional<PublishedPort> published(io.stackctl.view.Frontend frontend) {
-        var address = frontend.hostAddress().flatMap(ServedPorts::literal);
-        return address.isPresent() == frontend.hostAddress().isPresent()
-                ? protocol(frontend.protocol()).map(protocol -> new PublishedPort(address, frontend.port(), protocol))
+        return published(frontend.hostAddress(), frontend.port(), frontend.protocol());
+    }
+
+    static Optional<PublishedPort> published(PortSpec port) {
+        return port.published()
+                .filter(number -> number > 0 && number <= 0xFFFF)
+                .flatMap(number -> published(port.hostAddress(), number, port.protocol()));
+    }
+
+    private static Optional<PublishedPort> published(Optional<String> host, int number, PortSpec.Protocol transport) {
+        var address = host.flatMap(ServedPorts::literal);
+        return address.isPresent() == host.isPresent()
+                ? protocol(transport).map(protocol -> new PublishedPort(address, number, protocol))
                 : Optional.empty();
     }
 

@@ -210,6 +210,23 @@ public final class Firewall {
         }
     }
 
+    /** Reads all rules of the machine; no change waits for that. The ports are of UDP. */
+    public FirewallFaults faults(int resolverPort, Optional<Integer> tunnelPort) {
+        var own = inUse();
+        var nft = HostProgram.find("nft");
+        if (own.isEmpty() || nft.isEmpty()) {
+            return FirewallFaults.NONE;
+        }
+        try {
+            return new FirewallFaults(
+                    DroppingChains.in(IncomingFilter.rules(nft.get()), resolverPort, tunnelPort),
+                    own.get().table().closeWait());
+        } catch (IOException unreadable) {
+            LOG.warn("the machine's firewall cannot be read: {}", unreadable.getMessage());
+            return FirewallFaults.NONE;
+        }
+    }
+
     private synchronized Optional<Parts> inUse() {
         return first ? Optional.empty() : parts;
     }

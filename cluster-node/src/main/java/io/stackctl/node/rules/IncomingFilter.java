@@ -24,7 +24,7 @@ public final class IncomingFilter {
     private static final Pattern EMPTIED = Pattern.compile("\\{ *}");
 
     private static final Pattern CHAIN = Pattern.compile("^\\s*chain (\\S+) \\{$");
-    private static final Pattern NEXT = Pattern.compile("\\b(?:jump|goto) ([^\\s,}]+)");
+    static final Pattern NEXT = Pattern.compile("\\b(?:jump|goto) ([^\\s,}]+)");
     private static final Pattern REFUSAL =
             Pattern.compile("\\b(drop|reject|queue)\\b|xt target \"(REJECT|DROP|NFQUEUE|TARPIT)");
 
@@ -80,22 +80,34 @@ public final class IncomingFilter {
 
     /** {@code ruleset}: all tables, as {@code nft} shows them. Ours are no filter of the machine's. */
     static Optional<String> in(String ruleset, String family) {
+        return tables(ruleset, family).entrySet().stream()
+                .flatMap(table ->
+                        in(table.getValue()).map(chain -> "chain " + chain + " of table " + table.getKey()).stream())
+                .findFirst();
+    }
+
+    /** The tables of others, by family and name. */
+    static Map<String, String> tables(String ruleset, String family) {
+        var tables = new LinkedHashMap<String, String>();
         for (var text : END.split(ruleset, -1)) {
             var table = TABLE.matcher(text);
             if (table.find()
                     && (table.group(1).equals(family) || table.group(1).equals("inet"))
                     && !TableNames.isOurs(table.group(2))) {
-                var found = in(text);
-                if (found.isPresent()) {
-                    return Optional.of("chain " + found.get() + " of table " + table.group(1) + " " + table.group(2));
-                }
+                tables.put(table.group(1) + " " + table.group(2), text);
             }
         }
-        return Optional.empty();
+        return tables;
     }
 
     /** The chain by which a table of nftables refuses incoming connections, as {@code nft list table} shows it. */
     static Optional<String> in(String table) {
+        var chains = chains(table);
+        return refusing(hooked(chains), chains);
+    }
+
+    /** The lines of each chain, by its name. */
+    static Map<String, StringBuilder> chains(String table) {
         var chains = new LinkedHashMap<String, StringBuilder>();
         var current = new StringBuilder();
         for (var line : table.split("\\R", -1)) {
@@ -106,11 +118,15 @@ public final class IncomingFilter {
                 current.append(line).append('\n');
             }
         }
-        var hooked = chains.entrySet().stream()
+        return chains;
+    }
+
+    /** The chains with which incoming packets begin. */
+    static List<String> hooked(Map<String, StringBuilder> chains) {
+        return chains.entrySet().stream()
                 .filter(chain -> chain.getValue().toString().contains("hook input"))
                 .map(Map.Entry::getKey)
                 .toList();
-        return refusing(hooked, chains);
     }
 
     private static Optional<String> refusing(List<String> hooked, Map<String, StringBuilder> chains) {

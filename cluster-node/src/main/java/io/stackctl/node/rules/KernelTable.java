@@ -4,6 +4,9 @@ import io.stackctl.node.tunnel.HostProgram;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,6 +23,8 @@ final class KernelTable {
 
     /** Of the time, at most one part in so many is spent with looking at the rules. */
     private static final long LOOK_SHARE = 100;
+
+    private static final Path CLOSE_WAIT = Path.of("/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_close_wait");
 
     private final HostProgram nft;
     private final String table;
@@ -154,6 +159,17 @@ final class KernelTable {
         } catch (HostProgram.Refusal gone) {
             return false;
         }
+    }
+
+    /** After which the kernel forgets a connection that one side has closed; empty where the table says when. */
+    synchronized Optional<Duration> closeWait() throws IOException {
+        // By lines: the kernel gives a setting only to the first read, and readString begins with one byte.
+        return patient
+                ? Optional.empty()
+                : Files.readAllLines(CLOSE_WAIT).stream()
+                        .findFirst()
+                        .map(Long::parseLong)
+                        .map(Duration::ofSeconds);
     }
 
     /** Takes the table away. */

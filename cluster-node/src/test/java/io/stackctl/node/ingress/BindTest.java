@@ -176,6 +176,17 @@ final class BindTest {
         assertThat(proxy.listening()).containsExactlyInAnyOrder(tcp(port), udp(port));
     }
 
+    @Test
+    void onlyAnotherProgramIsAHolder() throws IOException {
+        try (var _ = new ServerSocket(port)) {
+            assertThat(proxy.holder(tcp(port))).contains("port " + port + "/tcp is in use (0.0.0.0)" + byUs());
+        }
+        var ofAnotherNode = new PublishedPort(Optional.of(InetAddress.ofLiteral("203.0.113.9")), port, Protocol.TCP);
+        assertThat(proxy.holder(ofAnotherNode)).isEmpty();
+        assertThat(proxy.use(List.of(frontend(tcp(port), "shop_web")))).isEmpty();
+        assertThat(proxy.holder(tcp(port))).isEmpty();
+    }
+
     private String ask(String address) throws IOException {
         try (var client = new TestClient(address, port)) {
             return client.ask("hello");

@@ -8,7 +8,7 @@ import io.stackctl.wire.proto.PublishModeMessage;
 import io.stackctl.wire.proto.TransitPortMessage;
 
 /** Published ports. */
-final class PortCodec {
+public final class PortCodec {
     static final EnumTable<PortSpec.Protocol, PortProtocolMessage> PROTOCOL =
             EnumTable.of(PortSpec.Protocol.class, PortProtocolMessage.class, "PORT_PROTOCOL_");
     private static final EnumTable<PortSpec.PublishMode, PublishModeMessage> MODE =
@@ -16,7 +16,7 @@ final class PortCodec {
 
     private PortCodec() {}
 
-    static PortSpecMessage toMessage(PortSpec port) {
+    public static PortSpecMessage toMessage(PortSpec port) {
         var message = PortSpecMessage.newBuilder()
                 .setTarget(port.target())
                 .setProtocol(PROTOCOL.toMessage(port.protocol()))
@@ -26,6 +26,10 @@ final class PortCodec {
         port.hostAddress().ifPresent(message::setHostAddress);
         port.park().ifPresent(time -> message.setPark(Scalars.toMessage(time)));
         return message.build();
+    }
+
+    public static PortSpec fromMessage(PortSpecMessage message) throws DecodeException {
+        return Decoding.decode(message, PortCodec::read);
     }
 
     static PortSpec read(PortSpecMessage message) throws DecodeException {

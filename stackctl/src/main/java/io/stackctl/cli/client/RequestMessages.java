@@ -41,6 +41,7 @@ final class RequestMessages {
                 .setPlanId(deploy.conduct().plan())
                 .setOnFailure(StackCodec.toMessage(deploy.conduct().onFailure()))
                 .setKeep(deploy.conduct().keep())
+                .setInheritsPorts(deploy.conduct().inheritsPorts())
                 .addAllRegistryAuth(Pairs.toMessages(deploy.registryAuth()));
         deploy.conduct()
                 .canary()

@@ -48,9 +48,19 @@ public final class Requests {
      * @param onFailure instead of what each service says
      * @param keep revisions; 0: the usual number
      * @param canary how much of each service that changes gets its new spec at first; empty for all
+     * @param inheritsPorts whoever has the published ports is letting go of them, so that they need not be free yet
      */
     public record Conduct(
-            String plan, Optional<StackRevision.OnFailure> onFailure, int keep, Optional<CanarySize> canary) {
+            String plan,
+            Optional<StackRevision.OnFailure> onFailure,
+            int keep,
+            Optional<CanarySize> canary,
+            boolean inheritsPorts) {
+        public Conduct(
+                String plan, Optional<StackRevision.OnFailure> onFailure, int keep, Optional<CanarySize> canary) {
+            this(plan, onFailure, keep, canary, false);
+        }
+
         public Conduct(String plan, Optional<StackRevision.OnFailure> onFailure, int keep) {
             this(plan, onFailure, keep, Optional.empty());
         }

@@ -47,7 +47,8 @@ final class StackRequest {
                 "imported from a Docker swarm",
                 Optional.empty(),
                 logins,
-                new Requests.Conduct("", Optional.empty(), 0));
+                // The old swarm may let go of its ports later than it says that its tasks have ended.
+                new Requests.Conduct("", Optional.empty(), 0, Optional.empty(), true));
     }
 
     /** To be looked at alone, also where no node can take a task: nobody has read the secrets yet. */

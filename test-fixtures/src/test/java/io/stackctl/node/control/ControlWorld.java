@@ -31,6 +31,7 @@ import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
+import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.request.FoundCluster;
 import io.stackctl.node.control.request.JoinNode;
@@ -114,7 +115,8 @@ public final class ControlWorld implements AutoCloseable {
                 locks,
                 certificates,
                 diagnosis,
-                new AnsweringManagers(peers.quorum()));
+                new AnsweringManagers(peers.quorum()),
+                new PortCheck(publisher::state, agents.hosts()));
         server = served(control);
         channel = client();
         loop.start();
@@ -160,7 +162,7 @@ public final class ControlWorld implements AutoCloseable {
     /** The manager's end of a session with the node, whose other end is the test. */
     public AgentSession session(Outbox<ManagerMessage> outbox, boolean takesPieces) {
         return new AgentSession(
-                new AgentSession.Peer(NODE, true, takesPieces, true, LogFormat.HIGHEST),
+                new AgentSession.Peer(NODE, true, takesPieces, true, true, LogFormat.HIGHEST),
                 1,
                 publisher,
                 loop,

@@ -2,7 +2,7 @@ package io.stackctl.node.agent.probe;
 
 import java.time.Duration;
 
-/** What trying out the ways between nodes may take. */
+/** What trying out the ways between nodes, and a look at the machine, may take. */
 public final class ProbeLimits {
     /** Where nodes send back what others send them: the port of the protocol that does just that. */
     public static final int PORT = 7;
@@ -36,6 +36,12 @@ public final class ProbeLimits {
 
     /** Ways that one node tries at one time. */
     static final int TARGETS = 32;
+
+    /** Taken ports that one answer names: finding a port's process means reading the open files of all. */
+    static final int TAKEN_PORTS = 8;
+
+    /** Answers that wait to be said. */
+    static final int ANSWERS = 256;
 
     private ProbeLimits() {}
 }

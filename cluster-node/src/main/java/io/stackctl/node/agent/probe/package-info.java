@@ -1,5 +1,5 @@
 /**
- * A node's part in trying out the ways to other nodes, with real packets. The managers say who with whom and when; nothing
+ * A node's part in trying out the ways to other nodes, with real packets, and in looking at its own machine. The managers say who with whom and when; nothing
  * here acts by itself, and a node answers only those that a manager has named.
  */
 @NullMarked

@@ -11,6 +11,7 @@ import io.stackctl.node.control.leader.LeaderAddress;
 import io.stackctl.node.control.logs.TaskLogs;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Outbox;
@@ -93,7 +94,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     private final NodeId self;
     private final Publisher publisher;
     private final ControlLoop loop;
-    private final ImageDigests digests;
+    private final DeployCalls deploys;
     private final TaskLogs logs;
     private final StackLocks locks;
     private final ClusterCalls cluster;
@@ -115,18 +116,19 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             StackLocks locks,
             Certificates certificates,
             Diagnosis diagnosis,
-            AnsweringManagers managers) {
+            AnsweringManagers managers,
+            PortCheck ports) {
         this.managers = managers;
         this.leader = leader;
         this.diagnosis = diagnosis;
         this.self = self;
         this.publisher = publisher;
         this.loop = loop;
-        this.digests = digests;
+        this.deploys = new DeployCalls(publisher, loop, digests, ports);
         this.logs = logs;
         this.locks = locks;
         var parts = new StackParts(loop, (id, stack) -> write(id, List.of(stack), "", TOOL, "deploy"));
-        this.services = new ServiceCalls(publisher, loop, digests, parts);
+        this.services = new ServiceCalls(publisher, loop, digests, parts, ports);
         this.contents = new ContentCalls(publisher, loop, parts);
         this.networks = new NetworkCalls(publisher, loop, parts);
         this.clients = new ClientCalls(publisher, loop, certificates, InstantSource.system());
@@ -138,10 +140,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         Replies.answer(observer, () -> {
             var stacks = List.of(message.getStack().getName());
             try (var _ = write(message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "deploy")) {
-                var read = DeployRequests.read(message, publisher.state(), digests);
-                var deployed = Replies.await(loop.ask(read.request()));
-                var stack = read.request().stack().name();
-                return DeployReplies.reply(deployed, stack, read.unchecked(), publisher.state());
+                return deploys.deploy(message);
             }
         });
     }
@@ -153,7 +152,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void planStack(DeployRequest message, StreamObserver<PlanMessage> observer) {
-        Replies.answer(observer, () -> DeployReplies.preview(message, publisher.state(), digests));
+        Replies.answer(observer, () -> deploys.preview(message));
     }
 
     @Override

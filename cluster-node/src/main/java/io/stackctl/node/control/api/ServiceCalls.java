@@ -4,6 +4,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.control.rpc.Replies;
@@ -14,6 +15,7 @@ import io.stackctl.wire.proto.RemoveContentsRequest;
 import io.stackctl.wire.proto.RollbackServiceRequest;
 import io.stackctl.wire.proto.ServiceReply;
 import io.stackctl.wire.proto.UpdateServiceRequest;
+import java.util.List;
 
 /** What clients ask of single services. */
 final class ServiceCalls {
@@ -21,26 +23,34 @@ final class ServiceCalls {
     private final ControlLoop loop;
     private final ImageDigests digests;
     private final StackParts parts;
+    private final PortCheck ports;
 
-    ServiceCalls(Publisher publisher, ControlLoop loop, ImageDigests digests, StackParts parts) {
+    ServiceCalls(Publisher publisher, ControlLoop loop, ImageDigests digests, StackParts parts, PortCheck ports) {
         this.publisher = publisher;
         this.loop = loop;
         this.digests = digests;
         this.parts = parts;
+        this.ports = ports;
     }
 
     ServiceReply create(CreateServiceRequest message) throws StatusException, DecodeException, InterruptedException {
         var read = ServiceMessages.read(message, publisher.state(), digests);
+        var taken = ports.check(read.request().id(), List.of(read.request().spec()));
         var done = parts.ask(read.request(), message.getPartOfStack());
         var again = Lookup.service(publisher.state(), read.request().spec().name());
-        return ServiceMessages.reply(done, again, read.unchecked());
+        return ServiceMessages.reply(done, again, read.unchecked()).toBuilder()
+                .addAllWarnings(taken)
+                .build();
     }
 
     ServiceReply update(UpdateServiceRequest message) throws StatusException, DecodeException, InterruptedException {
         var read = ServiceMessages.read(message, publisher.state(), digests);
+        var taken = ports.check(read.request().id(), List.of(read.request().spec()));
         var done = parts.ask(read.request(), message.getPartOfStack());
         var again = Lookup.service(publisher.state(), message.getServiceId());
-        return ServiceMessages.reply(done, again, read.unchecked());
+        return ServiceMessages.reply(done, again, read.unchecked()).toBuilder()
+                .addAllWarnings(taken)
+                .build();
     }
 
     ServiceReply rollback(RollbackServiceRequest message) throws StatusException, InterruptedException {

@@ -2,7 +2,7 @@ package io.stackctl.node.control.probe;
 
 import java.time.Duration;
 
-/** What one survey of the ways between nodes may take. */
+/** What one survey of the ways between nodes, or of their machines, may take. */
 final class SurveyLimits {
     /** How long a node may take to begin or end its part, */
     static final Duration DOOR_STEP = Duration.ofSeconds(3);
@@ -18,6 +18,18 @@ final class SurveyLimits {
 
     /** Nodes that try their way to a single one, and it to them. */
     static final int WITNESSES = 3;
+
+    /** How long a change waits for nodes to say whether its new ports are free, */
+    static final Duration NEW_PORTS = Duration.ofSeconds(2);
+
+    /** and an operator for all that they find on their machines. */
+    static final Duration HOSTS = Duration.ofSeconds(5);
+
+    /** Ports in one question. */
+    static final int PORTS = 2_048;
+
+    /** Lines about taken ports in one answer to a change. */
+    static final int LINES = 10;
 
     private SurveyLimits() {}
 }

@@ -5,24 +5,33 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.wire.proto.NodeProbesGrpc;
+import io.stackctl.wire.proto.ProbeHostsReply;
+import io.stackctl.wire.proto.ProbeHostsRequest;
 import io.stackctl.wire.proto.ProbeNodesReply;
 import io.stackctl.wire.proto.ProbeNodesRequest;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Lets operators have the ways between nodes tried out. */
+/** Lets operators have the ways between nodes tried out, up to the firewalls and ports of their machines. */
 public final class WayService extends NodeProbesGrpc.NodeProbesImplBase {
     private final Supplier<ClusterState> state;
     private final WaySurvey survey;
+    private final HostSurvey hosts;
 
-    public WayService(Supplier<ClusterState> state, WaySurvey survey) {
+    public WayService(Supplier<ClusterState> state, WaySurvey survey, HostSurvey hosts) {
         this.state = state;
         this.survey = survey;
+        this.hosts = hosts;
     }
 
     @Override
     public void probeNodes(ProbeNodesRequest request, StreamObserver<ProbeNodesReply> observer) {
         var only = request.getNode().isEmpty() ? Optional.<NodeId>empty() : Optional.of(new NodeId(request.getNode()));
         Replies.answer(observer, () -> survey.run(state.get(), only));
+    }
+
+    @Override
+    public void probeHosts(ProbeHostsRequest request, StreamObserver<ProbeHostsReply> observer) {
+        Replies.answer(observer, () -> HostFindings.of(state.get(), hosts));
     }
 }

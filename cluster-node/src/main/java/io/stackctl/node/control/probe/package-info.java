@@ -1,4 +1,4 @@
-/** Has nodes try out the ways between them, and puts together what they found. */
+/** Has nodes try out the ways between them or look at their machines, and puts together what they found. */
 @NullMarked
 package io.stackctl.node.control.probe;
 

@@ -16,6 +16,7 @@ import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
+import io.stackctl.node.control.probe.HostSurvey;
 import io.stackctl.node.control.probe.WaySurvey;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
@@ -33,6 +34,7 @@ import io.stackctl.wire.proto.AgentsGrpc;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.Hello;
+import io.stackctl.wire.proto.HostQuestion;
 import io.stackctl.wire.proto.LogChunk;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.NodeClockMessage;
@@ -69,6 +71,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     private final ConcurrentMap<NodeId, NodeClockMessage> clocks = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
     private final WaySurvey survey = new WaySurvey(this::probe, new RandomIds());
+    private final HostSurvey hosts = new HostSurvey(this::ask);
 
     public AgentService(
             Publisher publisher,
@@ -132,6 +135,20 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                         .send(ManagerMessage.newBuilder().setProbe(request).build());
     }
 
+    /** Has nodes look at their machines. */
+    public HostSurvey hosts() {
+        return hosts;
+    }
+
+    private boolean ask(NodeId node, HostQuestion question) throws InterruptedException {
+        var there = session(node).filter(AgentSession::takesHostQuestions);
+        return there.isPresent()
+                && there.get()
+                        .send(ManagerMessage.newBuilder()
+                                .setHostQuestion(question)
+                                .build());
+    }
+
     /** The session of a node, for asking it something. */
     public Optional<AgentSession> session(NodeId node) {
         return Optional.ofNullable(sessions.get(node));
@@ -181,6 +198,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                     loop.tell(new Message.Certified(
                             open().node(), message.getCertified().getRoot()));
                 case PROBED -> survey.take(message.getProbed(), open().node());
+                case HOST_REPORT -> hosts.take(message.getHostReport(), open().node());
                 case GOODBYE ->
                     goodbye =
                             Optional.of(Duration.ofSeconds(message.getGoodbye().getBackWithinSeconds()));
@@ -218,7 +236,12 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             var description = description(hello.getDescription());
             var local = caller instanceof Caller.Local;
             var peer = new AgentSession.Peer(
-                    node, !local, hello.getTakesPieces(), hello.getTakesCommands(), description.formats());
+                    node,
+                    !local,
+                    hello.getTakesPieces(),
+                    hello.getTakesCommands(),
+                    hello.getTakesHostQuestions(),
+                    description.formats());
             var opened = new AgentSession(peer, numbers.incrementAndGet(), publisher, loop, outbox, peers::votesAs);
             session = Optional.of(opened);
             Optional.ofNullable(sessions.put(node, opened)).ifPresent(AgentSession::end);

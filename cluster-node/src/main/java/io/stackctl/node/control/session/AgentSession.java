@@ -47,6 +47,7 @@ public final class AgentSession {
     private final Outbox<ManagerMessage> outbox;
     private final boolean remote;
     private final boolean takesCommands;
+    private final boolean takesHostQuestions;
     private final int formats;
     private final OptionalLong term;
     private Revision looked = Revision.ZERO;
@@ -64,9 +65,16 @@ public final class AgentSession {
      * @param remote silence may mean that the node is gone, and nobody says so
      * @param takesPieces contents may come in pieces
      * @param takesCommands it runs commands in containers
+     * @param takesHostQuestions it looks at its machine when asked
      * @param formats the highest log format whose fields it knows: it would refuse a message with others
      */
-    public record Peer(NodeId node, boolean remote, boolean takesPieces, boolean takesCommands, int formats) {}
+    public record Peer(
+            NodeId node,
+            boolean remote,
+            boolean takesPieces,
+            boolean takesCommands,
+            boolean takesHostQuestions,
+            int formats) {}
 
     /** One session; {@code number}: of this manager's sessions. */
     public AgentSession(
@@ -79,6 +87,7 @@ public final class AgentSession {
         this.standing = new StandingFeed(votesAs);
         this.remote = peer.remote();
         this.takesCommands = peer.takesCommands();
+        this.takesHostQuestions = peer.takesHostQuestions();
         this.formats = peer.formats();
         this.node = peer.node();
         this.assignments = new AssignmentFeed(peer.takesPieces(), peer.formats(), publisher.comparisons());
@@ -96,6 +105,10 @@ public final class AgentSession {
 
     public boolean takesCommands() {
         return takesCommands;
+    }
+
+    boolean takesHostQuestions() {
+        return takesHostQuestions;
     }
 
     /** The highest log format whose fields the node knows. */

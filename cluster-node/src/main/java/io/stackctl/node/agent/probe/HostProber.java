@@ -1,0 +1,58 @@
+package io.stackctl.node.agent.probe;
+
+import io.stackctl.node.rules.FirewallFaults;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.PortCodec;
+import io.stackctl.wire.proto.HostFirewallMessage;
+import io.stackctl.wire.proto.HostQuestion;
+import io.stackctl.wire.proto.HostReport;
+import io.stackctl.wire.proto.PortSpecMessage;
+import io.stackctl.wire.proto.TakenPortMessage;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Tells the managers what on this machine stands in the way of containers. */
+public final class HostProber {
+    private final Function<PortSpec, Optional<String>> holders;
+    private final Function<Optional<Integer>, FirewallFaults> firewall;
+
+    /**
+     * @param holders the other program that has a published port
+     * @param firewall by the tunnel's port
+     */
+    public HostProber(
+            Function<PortSpec, Optional<String>> holders, Function<Optional<Integer>, FirewallFaults> firewall) {
+        this.holders = holders;
+        this.firewall = firewall;
+    }
+
+    public HostReport answer(HostQuestion question) {
+        var report = HostReport.newBuilder().setId(question.getId());
+        for (int index = 0;
+                index < question.getPortsCount() && report.getTakenCount() < ProbeLimits.TAKEN_PORTS;
+                index++) {
+            var holder = holder(question.getPorts(index));
+            if (holder.isPresent()) {
+                report.addTaken(TakenPortMessage.newBuilder().setIndex(index).setHolder(holder.get()));
+            }
+        }
+        if (question.getFirewall()) {
+            var faults = firewall.apply(Optional.of(question.getTunnelPort()).filter(port -> port > 0));
+            var message = HostFirewallMessage.newBuilder()
+                    .addAllDropping(faults.dropping())
+                    .setAcceptRule(FirewallFaults.ACCEPT_RULE);
+            faults.closeWait().ifPresent(time -> message.setCloseWaitSeconds(time.toSeconds()));
+            report.setFirewall(message);
+        }
+        return report.build();
+    }
+
+    private Optional<String> holder(PortSpecMessage port) {
+        try {
+            return holders.apply(PortCodec.fromMessage(port));
+        } catch (DecodeException ofNewerManager) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.stackctl.node.agent.probe;
+
+import io.stackctl.wire.proto.AgentMessage;
+import io.stackctl.wire.proto.ManagerMessage;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/** What one session owes the managers for their probes. */
+public final class ProbeAnswers {
+    private final WayProber ways;
+    private final HostProber host;
+
+    /** By probe. Managers ask for one step of it after the other: an older answer is of no use. */
+    private final SequencedMap<String, AgentMessage> unsaid = new LinkedHashMap<>();
+
+    public ProbeAnswers(WayProber ways, HostProber host) {
+        this.ways = ways;
+        this.host = host;
+    }
+
+    /** Returns at once. {@code ready}: called when {@link #next} has the answer. */
+    public void ask(ManagerMessage question, Runnable ready) {
+        Thread.startVirtualThread(() -> {
+            var answer = AgentMessage.newBuilder();
+            if (question.hasProbe()) {
+                keep("ways " + question.getProbe().getId(), answer.setProbed(ways.answer(question.getProbe())));
+            } else {
+                var asked = question.getHostQuestion();
+                keep("host " + asked.getId(), answer.setHostReport(host.answer(asked)));
+            }
+            ready.run();
+        });
+    }
+
+    private synchronized void keep(String probe, AgentMessage.Builder answer) {
+        unsaid.put(probe, answer.build());
+        if (unsaid.size() > ProbeLimits.ANSWERS) {
+            unsaid.pollFirstEntry();
+        }
+    }
+
+    /** The oldest that was not said yet. */
+    public synchronized Optional<AgentMessage> next() {
+        return Optional.ofNullable(unsaid.pollFirstEntry()).map(Map.Entry::getValue);
+    }
+}

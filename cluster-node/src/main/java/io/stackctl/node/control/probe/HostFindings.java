@@ -1,0 +1,50 @@
+package io.stackctl.node.control.probe;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.wire.PortCodec;
+import io.stackctl.wire.proto.HostQuestion;
+import io.stackctl.wire.proto.ProbeHostsReply;
+import io.stackctl.wire.proto.ProbedHostMessage;
+import io.stackctl.wire.proto.TakenPortMessage;
+import java.util.stream.Collectors;
+
+/** What all nodes find on their machines, for operators. */
+final class HostFindings {
+    private HostFindings() {}
+
+    static ProbeHostsReply of(ClusterState state, HostSurvey survey) throws InterruptedException {
+        var question = question(state);
+        var reports = survey.ask(
+                state.nodes().values().collect(Collectors.toMap(Node::id, _ -> question)), SurveyLimits.HOSTS);
+        var reply = ProbeHostsReply.newBuilder();
+        reports.forEach((node, report) -> reply.addHosts(ProbedHostMessage.newBuilder()
+                .setHostname(state.nodes().get(node).orElseThrow().description().hostname())
+                .addAllTaken(report.getTakenList().stream()
+                        .map(TakenPortMessage::getHolder)
+                        .toList())
+                .setFirewall(report.getFirewall())));
+        if (state.settings().joinsNodes()) {
+            reply.setDataPathRange(state.settings().dataPathRange().toString());
+        }
+        return reply.build();
+    }
+
+    /** Ports in host mode are held by the engine, which is another program as well. */
+    private static HostQuestion question(ClusterState state) {
+        var ports = state.services()
+                .values()
+                .filter(service -> !service.removing())
+                .flatMap(service -> service.ports().stream())
+                .filter(port -> port.mode() == PortSpec.PublishMode.INGRESS)
+                .limit(SurveyLimits.PORTS)
+                .map(PortCodec::toMessage)
+                .toList();
+        return HostQuestion.newBuilder()
+                .addAllPorts(ports)
+                .setFirewall(true)
+                .setTunnelPort(state.nodes().size() > 1 ? state.settings().dataPathPort() : 0)
+                .build();
+    }
+}

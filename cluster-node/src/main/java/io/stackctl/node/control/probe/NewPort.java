@@ -1,0 +1,64 @@
+package io.stackctl.node.control.probe;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Constraints;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.ServiceSpec;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A port that a service is to publish, and that nothing of the cluster holds yet. */
+record NewPort(ServiceSpec service, PortSpec port) {
+    /**
+     * A service holds its ports until its last task has gone, and a task in host mode holds those of its own spec, whatever the service has
+     * become since.
+     */
+    static List<NewPort> of(List<ServiceSpec> services, ClusterState state) {
+        var wanted = services.stream()
+                .flatMap(service -> service.ports().stream()
+                        .filter(port -> port.published().isPresent())
+                        .map(port -> new NewPort(service, port)))
+                .toList();
+        var unpublished = wanted.isEmpty()
+                ? wanted
+                : without(wanted, state.services().values().flatMap(service -> service.ports().stream()));
+        return unpublished.isEmpty() ? unpublished : without(unpublished, ofTasks(state));
+    }
+
+    private static Stream<PortSpec> ofTasks(ClusterState state) {
+        return state.tasks()
+                .values()
+                .filter(Task::alive)
+                .map(Task::spec)
+                .distinct()
+                .flatMap(spec -> state.spec(spec).ports().stream());
+    }
+
+    private static List<NewPort> without(List<NewPort> wanted, Stream<PortSpec> held) {
+        var byNumber = held.collect(Collectors.groupingBy(PortSpec::published));
+        return wanted.stream()
+                .filter(one -> byNumber.getOrDefault(one.port.published(), List.of()).stream()
+                        .noneMatch(one::overlaps))
+                .toList();
+    }
+
+    private boolean overlaps(PortSpec held) {
+        return port.protocol() == held.protocol()
+                && (isOnAll(port) || isOnAll(held) || port.hostAddress().equals(held.hostAddress()));
+    }
+
+    private static boolean isOnAll(PortSpec port) {
+        return port.hostAddress().map(List.of("0.0.0.0", "::")::contains).orElse(true);
+    }
+
+    /** Whether a task of the service may be given to that node. */
+    boolean mayRunOn(Node node) {
+        return !service.mode().equals(new Mode.Replicated(0))
+                && node.availability() == Node.Availability.ACTIVE
+                && Constraints.allowed(service.placement()).test(node);
+    }
+}

@@ -1,0 +1,132 @@
+package io.stackctl.node.control.probe;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.node.control.loop.Refusal;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.wire.PortCodec;
+import io.stackctl.wire.proto.HostQuestion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/*
+ * Silence counts as free, and a port may be taken a moment after the answer: then the node rejects the tasks, as it does without this check.
+ */
+/** Asks the nodes, before a change is made, whether other programs have the ports that it newly publishes. */
+public final class PortCheck {
+    private static final String REMEDY =
+            "nothing has changed: stop that program, publish another port, or keep the service off the node by a placement constraint";
+
+    private final Supplier<ClusterState> state;
+    private final HostSurvey survey;
+
+    public PortCheck(Supplier<ClusterState> state, HostSurvey survey) {
+        this.state = state;
+        this.survey = survey;
+    }
+
+    private record Taken(NewPort port, Node node, String holder) {
+        String text() {
+            return "service %s: on node %s %s"
+                    .formatted(port.service().name(), node.description().hostname(), holder);
+        }
+    }
+
+    /**
+     * Returns warnings of ports that are taken where no task of their service may run.
+     *
+     * @throws StatusException one is taken where a task may run
+     */
+    public List<String> check(RequestId request, List<ServiceSpec> services)
+            throws StatusException, InterruptedException {
+        var ports = newPorts(request, services);
+        if (ports.isEmpty()) {
+            return List.of();
+        }
+        var taken = ask(state.get().nodes().values().toList(), ports);
+        if (taken.isEmpty()) {
+            return List.of();
+        }
+        // A node looks by taking the port for a moment, which another daemon of its machine may have seen. And the
+        // first try of this very
+        // request may have been carried out meanwhile.
+        var again = ask(
+                taken.stream().map(Taken::node).distinct().toList(),
+                taken.stream().map(Taken::port).distinct().toList());
+        var stillNew = newPorts(request, services);
+        return judge(again.stream().filter(one -> stillNew.contains(one.port)).toList());
+    }
+
+    private List<NewPort> newPorts(RequestId request, List<ServiceSpec> services) {
+        var now = state.get();
+        return now.requests().contains(request) ? List.of() : NewPort.of(services, now);
+    }
+
+    private static List<String> judge(List<Taken> taken) throws StatusException {
+        var inTheWay = taken.stream()
+                .filter(one -> one.port.mayRunOn(one.node))
+                .map(Taken::text)
+                .toList();
+        if (!inTheWay.isEmpty()) {
+            throw Replies.refused(
+                    Refusal.of(Refusal.Kind.CONFLICT, String.join("\n", first(inTheWay)) + "\n" + REMEDY));
+        }
+        return first(taken.stream()
+                .map(one -> one.text() + "; that program keeps it there")
+                .toList());
+    }
+
+    private static List<String> first(List<String> lines) {
+        int more = lines.size() - SurveyLimits.LINES;
+        return more <= 0
+                ? lines
+                : Stream.concat(
+                                lines.stream().limit(SurveyLimits.LINES),
+                                Stream.of("and " + more + " more taken ports"))
+                        .toList();
+    }
+
+    private List<Taken> ask(List<Node> nodes, List<NewPort> ports) throws InterruptedException {
+        var questions = new TreeMap<NodeId, HostQuestion>();
+        for (var node : nodes) {
+            var there = wantedOn(node, ports).stream()
+                    .map(one -> PortCodec.toMessage(one.port()))
+                    .toList();
+            if (!there.isEmpty()) {
+                questions.put(
+                        node.id(), HostQuestion.newBuilder().addAllPorts(there).build());
+            }
+        }
+        var reports = survey.ask(questions, SurveyLimits.NEW_PORTS);
+        var taken = new ArrayList<Taken>();
+        for (var node : nodes) {
+            var report = reports.get(node.id());
+            if (report != null && report.getTakenCount() > 0) {
+                var there = wantedOn(node, ports);
+                report.getTakenList().stream()
+                        .filter(one -> one.getIndex() >= 0 && one.getIndex() < there.size())
+                        .forEach(one -> taken.add(new Taken(there.get(one.getIndex()), node, one.getHolder())));
+            }
+        }
+        return taken;
+    }
+
+    /** Those that would refuse the change come first, for a node names only some. */
+    private static List<NewPort> wantedOn(Node node, List<NewPort> ports) {
+        return Stream.concat(
+                        ports.stream().filter(one -> one.mayRunOn(node)),
+                        ports.stream()
+                                .filter(one ->
+                                        one.port().mode() == PortSpec.PublishMode.INGRESS && !one.mayRunOn(node)))
+                .limit(SurveyLimits.PORTS)
+                .toList();
+    }
+}
