@@ -4,6 +4,7 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.DaemonHint;
 import io.stackctl.cli.client.HostAddress;
+import io.stackctl.cli.client.NetworkState;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.Responses.DaemonStatus;
 import io.stackctl.cli.command.CommandContext;
@@ -17,6 +18,7 @@ import io.stackctl.cli.doctor.FilterChecks;
 import io.stackctl.cli.doctor.Finding;
 import io.stackctl.cli.doctor.FindingRows;
 import io.stackctl.cli.doctor.FolderChecks;
+import io.stackctl.cli.doctor.HostChecks;
 import io.stackctl.cli.doctor.Ipv6Checks;
 import io.stackctl.cli.doctor.MachineChecks;
 import io.stackctl.cli.doctor.ManagerChecks;
@@ -143,7 +145,11 @@ final class DoctorCommand implements Callable<Integer> {
             found.addAll(FilterChecks.of(nodes.nodes()));
             var networks = client.networks().list();
             found.addAll(OverlapChecks.of(nodes.nodes(), networks));
+            found.addAll(hosts(client, nodes, networks));
             found.addAll(AddressChecks.of(networks));
+            status.swarm()
+                    .ifPresent(swarm -> found.addAll(
+                            AddressChecks.ofPools(swarm.addressPools(), swarm.usedSubnets(), swarm.poolSubnets())));
             found.addAll(Ipv6Checks.of(nodes.nodes(), networks));
             found.addAll(TaskChecks.of(TaskRows.warnings(
                     client.tasks(Optional.empty(), List.of()),
@@ -173,6 +179,22 @@ final class DoctorCommand implements Callable<Integer> {
             return List.of(Finding.warn(
                     "packets between containers",
                     "the managers did not try them out: " + failure.getMessage(),
+                    "upgrade the managers, or run stackctl doctor again"));
+        }
+    }
+
+    private static List<Finding> hosts(ClusterClient client, Responses.Nodes nodes, List<NetworkState> networks)
+            throws InterruptedException {
+        try {
+            var probed = client.swarm().probeHosts();
+            var found =
+                    new ArrayList<>(HostChecks.of(probed.hosts(), nodes.nodes().size()));
+            probed.dataPathRange().ifPresent(range -> found.add(OverlapChecks.ofRange(range, nodes.nodes(), networks)));
+            return found;
+        } catch (ClusterException failure) {
+            return List.of(Finding.warn(
+                    HostChecks.CHECK,
+                    "the managers did not ask the nodes: " + failure.getMessage(),
                     "upgrade the managers, or run stackctl doctor again"));
         }
     }

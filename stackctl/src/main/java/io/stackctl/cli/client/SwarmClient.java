@@ -14,6 +14,7 @@ import io.stackctl.wire.proto.JoinClusterRequest;
 import io.stackctl.wire.proto.JoinTokenRequest;
 import io.stackctl.wire.proto.MoveNodeRequest;
 import io.stackctl.wire.proto.NodeProbesGrpc;
+import io.stackctl.wire.proto.ProbeHostsRequest;
 import io.stackctl.wire.proto.ProbeNodesRequest;
 import io.stackctl.wire.proto.RemoveNodeRequest;
 import io.stackctl.wire.proto.RotateRootRequest;
@@ -225,6 +226,13 @@ public final class SwarmClient {
         return Calls.retried(() -> NodeWays.of(NodeProbesGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Limits.PROBE_CALL.toMillis(), TimeUnit.MILLISECONDS)
                 .probeNodes(ProbeNodesRequest.getDefaultInstance())));
+    }
+
+    /** Has all nodes look at the ports and firewalls of their machines. */
+    public NodeHosts probeHosts() throws ClusterException, InterruptedException {
+        return Calls.retried(() -> NodeHosts.of(NodeProbesGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(Limits.PROBE_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                .probeHosts(ProbeHostsRequest.getDefaultInstance())));
     }
 
     /** The unlock key, when managers lock themselves from now on. */

@@ -26,4 +26,10 @@ final class Limits {
 
     /** How long a connect to a manager may take. */
     static final Duration CONNECT = Duration.ofSeconds(2);
+
+    /** How long a client that has closed its side may wait for the answer; what daemons set where the kernel lets them. */
+    static final Duration CLOSE_WAIT = Duration.ofHours(12);
+
+    /** Of a hundred subnets of the pools, how many are in use when it is warned. */
+    static final int POOL_WARN_PERCENT = 90;
 }

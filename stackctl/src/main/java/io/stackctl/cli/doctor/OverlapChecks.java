@@ -13,6 +13,7 @@ import java.util.TreeSet;
 /** Whether networks of containers have addresses that machines of the cluster have or reach themselves. */
 public final class OverlapChecks {
     private static final String CHECK = "subnets";
+    private static final String RANGE = "addresses between nodes";
     private static final int NAMED = 5;
 
     private OverlapChecks() {}
@@ -46,6 +47,29 @@ public final class OverlapChecks {
         return found.isEmpty()
                 ? List.of(Finding.ok(CHECK, "no network has addresses that a machine has or reaches itself"))
                 : found;
+    }
+
+    /** {@code range}: from which nodes have their addresses between each other. */
+    public static Finding ofRange(Subnet range, List<Node> nodes, List<NetworkState> networks) {
+        var users = new ArrayList<String>();
+        for (var node : nodes) {
+            var machine = node.description().networks();
+            machine.addressIn(range)
+                    .map(own -> " has " + own)
+                    .or(() -> machine.routeInto(range).map(route -> " has a route to " + route))
+                    .ifPresent(use -> users.add(node.description().hostname() + use));
+        }
+        for (var network : networks) {
+            Subnet.parse(network.subnet())
+                    .filter(range::overlaps)
+                    .ifPresent(subnet -> users.add("network " + network.name() + " has " + subnet));
+        }
+        return users.isEmpty()
+                ? Finding.ok(RANGE, "nothing else uses " + range)
+                : Finding.warn(
+                        RANGE,
+                        range + " is in use: " + names(users),
+                        "take a range that is free: stackctl swarm update --data-path-range RANGE");
     }
 
     private static void look(String network, Subnet subnet, Node node, List<Finding> found, Map<Subnet, Users> routes) {

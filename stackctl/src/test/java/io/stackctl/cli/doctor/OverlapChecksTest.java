@@ -85,4 +85,32 @@ class OverlapChecksTest {
                 .extracting(Finding::level)
                 .containsExactly(Finding.Level.OK);
     }
+
+    @Test
+    void whatElseUsesTheRangeBetweenNodesIsNamed() {
+        var range = Subnet.parse("198.19.0.0/16").orElseThrow();
+        var clear = node("a", "192.168.1.2", "192.168.1.0/24");
+        assertThat(OverlapChecks.ofRange(range, List.of(clear), List.of(network("front", "10.0.1.0/24")))
+                        .level())
+                .isEqualTo(Finding.Level.OK);
+        var found = OverlapChecks.ofRange(
+                range,
+                List.of(clear, node("b", "198.19.249.2", "198.19.249.0/24"), node("c", "192.168.1.3", "198.18.0.0/15")),
+                List.of(network("back", "198.19.1.0/24")));
+        assertThat(found.text())
+                .isEqualTo(
+                        "198.19.0.0/16 is in use: b has 198.19.249.2, c has a route to 198.18.0.0/15, network back has 198.19.1.0/24");
+        assertThat(found.remedy()).contains("--data-path-range");
+    }
+
+    @Test
+    void theUseOfThePoolsIsShownAndWarnedOfNearTheirEnd() {
+        var pools = List.of("10.20.0.0/16");
+        assertThat(AddressChecks.ofPools(pools, 3, 256))
+                .containsExactly(Finding.ok("pool use", "3 of 256 subnets of 10.20.0.0/16 are in use"));
+        assertThat(AddressChecks.ofPools(pools, 250, 256))
+                .extracting(Finding::level)
+                .containsExactly(Finding.Level.WARN);
+        assertThat(AddressChecks.ofPools(pools, 0, 0)).isEmpty();
+    }
 }

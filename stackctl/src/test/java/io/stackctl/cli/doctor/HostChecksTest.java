@@ -1,0 +1,34 @@
+package io.stackctl.cli.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.client.NodeHosts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HostChecksTest {
+    private static List<Finding> found(List<String> dropping, Optional<Duration> closeWait) {
+        return HostChecks.of(List.of(new NodeHosts.Host("m1", List.of(), dropping, "ct mark 1 accept", closeWait)), 2);
+    }
+
+    @Test
+    void aChainThatDropsIsNamedWithTheRuleThatItLacks() {
+        assertThat(found(List.of("chain input may drop"), Optional.empty()))
+                .containsExactly(Finding.warn(
+                        HostChecks.CHECK,
+                        "on m1 chain input may drop",
+                        "make this the first rule of that chain: ct mark 1 accept"));
+    }
+
+    @Test
+    void theSettingOfAKernelWithoutTimeoutsIsNamedUntilItIsMade() {
+        assertThat(found(List.of(), Optional.of(Duration.ofMinutes(1))))
+                .extracting(Finding::remedy)
+                .containsExactly("run there: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait=43200");
+        assertThat(found(List.of(), Optional.of(Duration.ofHours(12))))
+                .containsExactly(
+                        Finding.ok(HostChecks.CHECK, "1 of 2 nodes have looked, and found nothing in the way"));
+    }
+}
