@@ -55,9 +55,8 @@ public final class PortCheck {
         if (taken.isEmpty()) {
             return List.of();
         }
-        // A node looks by taking the port for a moment, which another daemon of its machine may have seen. And the
-        // first try of this very
-        // request may have been carried out meanwhile.
+        // A node looks by taking the port for a moment, which another daemon of its machine may have seen.
+        // And the first try of this very request may have been carried out meanwhile.
         var again = ask(
                 taken.stream().map(Taken::node).distinct().toList(),
                 taken.stream().map(Taken::port).distinct().toList());
