@@ -21,8 +21,11 @@ public final class DnsLimits {
     /** Bytes of an answer over UDP, whatever the client says that it takes. */
     public static final int UDP_ANSWER_BYTES = 4096;
 
-    /** How long one resolver of the host may take before the next is asked; three fit in a client's usual 5 s. */
+    /** How long one resolver of the host may take before the next is asked; the third is asked within a client's usual 5 s. */
     public static final Duration UPSTREAM_TIMEOUT = Duration.ofMillis(1500);
+
+    /** How long the last or only one may take, as with Docker: nothing is won by giving it up sooner. */
+    public static final Duration LAST_UPSTREAM_TIMEOUT = Duration.ofSeconds(4);
 
     /** A resolver that did not answer is asked last for this long. */
     public static final Duration UPSTREAM_PENALTY = Duration.ofSeconds(10);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The name server of a node. It listens on the gateway of each bridge, and a container gets the names of the networks
@@ -24,8 +25,13 @@ public final class DnsServer implements AutoCloseable {
     private final Map<InetAddress, Bound> bound = new HashMap<>();
 
     public DnsServer(EventLoops loops, DnsSettings settings) {
+        this(loops, settings, List::of);
+    }
+
+    /** {@code ofEngine}: the resolvers that take the place of the host's, if any. Asked on event loops, so it must not wait. */
+    public DnsServer(EventLoops loops, DnsSettings settings, Supplier<List<InetAddress>> ofEngine) {
         this.settings = settings;
-        this.upstream = new Upstream(loops, settings);
+        this.upstream = new Upstream(loops, settings, ofEngine);
         this.responder = new Responder(upstream);
         this.listener = new DnsListener(loops, responder);
     }

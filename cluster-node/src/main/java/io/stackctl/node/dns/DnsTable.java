@@ -72,7 +72,7 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
 
     /** Who answers a question for a name that is not ours. */
     public sealed interface Outside {
-        /** The resolvers of the host's resolv.conf. */
+        /** The resolvers that the engine is set to, else those of the host's resolv.conf. */
         record HostResolvers() implements Outside {}
 
         /** The service's own list ({@code dns:}), asked in this order. */

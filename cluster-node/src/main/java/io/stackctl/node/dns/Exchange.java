@@ -73,8 +73,9 @@ final class Exchange {
                 ? UpstreamSockets.connectTcp(upstream.loops(), loop, server, this::received, this::failed)
                 : UpstreamSockets.connectUdp(upstream.loops(), loop, server, this::received, this::failed);
         Channel channel = connected.channel();
-        var timeout = loop.schedule(
-                () -> failed(channel), upstream.settings().upstreamTimeout().toNanos(), TimeUnit.NANOSECONDS);
+        var settings = upstream.settings();
+        var limit = nextServer == servers.size() ? settings.lastTimeout() : settings.upstreamTimeout();
+        var timeout = loop.schedule(() -> failed(channel), limit.toNanos(), TimeUnit.NANOSECONDS);
         current = Optional.of(new Attempt(server, id, tcp, channel, timeout));
         ByteBuf message = Unpooled.wrappedBuffer(query.withId(id));
         connected.addListener(_ -> {

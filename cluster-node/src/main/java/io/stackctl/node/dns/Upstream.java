@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Asks other name servers what we do not know ourselves. Every question goes out from a socket of its own, connected to
@@ -23,6 +24,7 @@ final class Upstream {
     private final EventLoops loops;
     private final DnsSettings settings;
     private final ResolvConf resolvConf;
+    private final Supplier<List<InetAddress>> ofEngine;
     private final SecureRandom random = new SecureRandom();
     private final AtomicInteger inFlight = new AtomicInteger();
 
@@ -32,7 +34,8 @@ final class Upstream {
     /** Addresses that we answer on; asking them would be asking ourselves. */
     private volatile Set<InetAddress> own = Set.of();
 
-    Upstream(EventLoops loops, DnsSettings settings) {
+    Upstream(EventLoops loops, DnsSettings settings, Supplier<List<InetAddress>> ofEngine) {
+        this.ofEngine = ofEngine;
         this.loops = loops;
         this.settings = settings;
         this.resolvConf = new ResolvConf(settings.resolvConf(), DnsLimits.RESOLV_CONF_RECHECK);
@@ -76,7 +79,10 @@ final class Upstream {
 
     private List<InetSocketAddress> servers(Outside outside) {
         List<InetAddress> addresses = switch (outside) {
-            case Outside.HostResolvers() -> resolvConf.servers();
+            case Outside.HostResolvers() -> {
+                var named = ofEngine.get();
+                yield named.isEmpty() ? resolvConf.servers() : named;
+            }
             case Outside.Servers(var given) -> given;
             case Outside.Nobody() -> List.of();
         };

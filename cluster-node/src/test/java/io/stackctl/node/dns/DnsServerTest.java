@@ -78,7 +78,13 @@ final class DnsServerTest {
     private void start(Duration upstreamTimeout, int queriesInFlight) {
         server = new DnsServer(
                 loops,
-                new DnsSettings(folder.resolve("resolv.conf"), port, upstreamPort, upstreamTimeout, queriesInFlight));
+                new DnsSettings(
+                        folder.resolve("resolv.conf"),
+                        port,
+                        upstreamPort,
+                        upstreamTimeout,
+                        upstreamTimeout,
+                        queriesInFlight));
         assertThat(server.listenOn(Set.of(GATEWAY))).isEmpty();
         server.use(TABLE);
     }

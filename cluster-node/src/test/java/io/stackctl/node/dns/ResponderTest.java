@@ -20,7 +20,7 @@ class ResponderTest {
     @Test
     void whoAsksBeforeAnyNameIsKnownIsToldNothingAndNobodyElseIsAsked() {
         try (var loops = EventLoops.start(1)) {
-            var responder = new Responder(new Upstream(loops, DnsSettings.standard(Path.of("no-resolvers"))));
+            var responder = new Responder(new Upstream(loops, DnsSettings.standard(Path.of("no-resolvers")), List::of));
             var answers = new ArrayList<byte[]>();
             byte[] query = DnsClient.query(7, "web.", DnsRecordType.A, 0);
 
