@@ -4,9 +4,12 @@ import io.stackctl.spec.Ipv4Address;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /*
  * A rule for each node, between two that lead everything else past them: else each packet of the machine would be compared with all of
@@ -19,6 +22,11 @@ public final class ReturnRoutes {
     private static final int END = 4155;
 
     private static final Pattern RULE = Pattern.compile("(?m)^(\\d+):.*?(?:fwmark 0x([0-9a-f]+) lookup.*)?$");
+
+    private static final Pattern ROUTE = Pattern.compile("(?m)^default via (\\S+) .*?table (\\d+)");
+
+    /** systemd-networkd removes the rules that it does not know, but for the kernel's. */
+    private static final String ADD = "rule add protocol kernel ";
 
     private final HostProgram ip;
     private final String device;
@@ -37,25 +45,26 @@ public final class ReturnRoutes {
             return;
         }
         var there = new TreeSet<Integer>();
-        boolean framed = read(there);
+        var priorities = read(there);
         var lines = new ArrayList<String>();
-        if (!framed) {
-            lines.add("rule add pref " + END + " nop");
+        if (!priorities.contains(END)) {
+            lines.add(ADD + "pref " + END + " nop");
         }
         for (var node : nodes) {
             int mark = ConnectionMark.of(node);
             lines.add("route replace default via " + node + " dev " + device + " table " + mark);
             if (!there.remove(mark)) {
-                lines.add("rule add " + rule(mark));
+                lines.add(ADD + rule(mark));
             }
         }
-        if (!framed) {
-            lines.add("rule add pref %d not fwmark %s/%s goto %d"
-                    .formatted(
-                            PAST,
-                            ConnectionMark.text(ConnectionMark.OURS),
-                            ConnectionMark.text(ConnectionMark.MASK),
-                            END));
+        if (!priorities.contains(PAST)) {
+            lines.add(ADD
+                    + "pref %d not fwmark %s/%s goto %d"
+                            .formatted(
+                                    PAST,
+                                    ConnectionMark.text(ConnectionMark.OURS),
+                                    ConnectionMark.text(ConnectionMark.MASK),
+                                    END));
         }
         there.forEach(mark -> lines.add("rule del " + rule(mark)));
         ip.doAll(lines);
@@ -63,34 +72,51 @@ public final class ReturnRoutes {
         told.addAll(wanted);
     }
 
+    /** Whether the kernel still has all that it was told. */
+    boolean areThere() throws IOException {
+        if (told.isEmpty()) {
+            return true;
+        }
+        var marks = new TreeSet<Integer>();
+        var priorities = read(marks);
+        var routes = ROUTE.matcher(ip.list("-4", "route", "show", "table", "all", "dev", device))
+                .results()
+                .map(route -> route.group(1) + " " + route.group(2))
+                .collect(Collectors.toSet());
+        return priorities.containsAll(List.of(PAST, END))
+                && told.stream()
+                        .allMatch(node -> marks.contains(ConnectionMark.of(node))
+                                && routes.contains(node + " " + ConnectionMark.of(node)));
+    }
+
     private static String rule(int mark) {
         return "pref " + NODES + " fwmark " + ConnectionMark.text(mark) + " lookup " + mark;
     }
 
-    /** Finds the marks that have a rule; whether the rules around them are there. */
-    private boolean read(Set<Integer> marks) throws IOException {
-        boolean past = false;
+    /** Finds the marks that have a rule; returns the priorities of all rules. */
+    private Set<Integer> read(Set<Integer> marks) throws IOException {
+        var priorities = new HashSet<Integer>();
         var lines = RULE.matcher(ip.run("", "rule", "show"));
         while (lines.find()) {
-            int priority = Integer.parseInt(lines.group(1));
-            past |= priority == PAST;
+            int priority = Integer.parseUnsignedInt(lines.group(1));
+            priorities.add(priority);
             if (priority == NODES && lines.group(2) != null) {
                 marks.add(Integer.parseUnsignedInt(lines.group(2), 16));
             }
         }
-        return past;
+        return priorities;
     }
 
     /** Takes away what {@link #set} made. */
     public static void removeAll(HostProgram ip) throws IOException {
         var marks = new TreeSet<Integer>();
-        boolean framed = new ReturnRoutes(ip, "").read(marks);
+        var priorities = new ReturnRoutes(ip, "").read(marks);
         var lines = new ArrayList<String>();
-        if (framed) {
+        if (priorities.contains(PAST)) {
             lines.add("rule del pref " + PAST);
         }
         marks.forEach(mark -> lines.add("rule del " + rule(mark)));
-        if (framed) {
+        if (priorities.contains(END)) {
             lines.add("rule del pref " + END);
         }
         ip.tryAll(lines);

@@ -66,7 +66,8 @@ final class TransitDevice {
                         .inetAddresses()
                         .anyMatch(address ->
                                 address.getHostAddress().equals(transit.own().toString()))
-                && told.map(known -> known.entries().areIn(kernel)).orElse(false);
+                && told.map(known -> known.entries().areIn(kernel)).orElse(false)
+                && told.orElseThrow().routes().areThere();
         told = whole ? told : Optional.empty();
         if (whole) {
             letClientsThrough();

@@ -31,4 +31,23 @@ class TunnelsTest {
                 .contains("left: []")
                 .doesNotContain("stays");
     }
+
+    @Test
+    void theWaysBackToOtherNodesAreRestoredWhicheverPartIsTaken() {
+        var said = Commands.output(
+                "./own-network",
+                ProcessHandle.current().info().command().orElse("java"),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                NodeLosingRoutes.class.getName(),
+                "rule del pref 4153",
+                "rule del pref 4154",
+                "rule del pref 4155",
+                "rule del pref 4153\nrule del pref 4154\nrule del pref 4155",
+                "route del default table " + (ConnectionMark.OURS + 2));
+
+        assertThat(said).containsExactly("back", "back", "back", "back", "back", "removed");
+    }
 }
