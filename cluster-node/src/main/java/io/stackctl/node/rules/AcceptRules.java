@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -33,6 +34,8 @@ final class AcceptRules {
             ConnectionMark.text(ConnectionMark.OURS) + "/" + ConnectionMark.text(ConnectionMark.MASK),
             "-j",
             "ACCEPT");
+
+    private static final String LISTED = String.join(" ", RULE);
 
     /** By these, who is on one bridge asks for the others there, and is answered. Connection tracking leaves them without any mark. */
     private static final List<List<String>> NEIGHBOURS = Stream.of("135", "136")
@@ -88,13 +91,47 @@ final class AcceptRules {
         boolean forwarded = false;
         boolean dropped = false;
         for (var variant : variants) {
-            hold(variant, INPUT);
-            boolean there = hold(variant, FORWARDED);
-            var first = first(variant);
+            // While nothing is missing, this is the only program that runs.
+            var listed = list(variant);
+            var chains = new FilterChains(listed.orElse(""));
+            holdInput(variant, chains);
+            boolean room =
+                    listed.map(all -> all.contains("-N " + FORWARDED + "\n")).orElse(true);
+            boolean there = chains.rules(FORWARDED).contains(LISTED) || (room && hold(variant, FORWARDED));
+            var first = listed.isPresent() ? first(listed.get()) : first(variant);
             forwarded |= there && first.filter(FORWARDED::equals).isPresent();
             dropped |= first.isPresent() && !first.get().equals(FORWARDED);
         }
         return forwarded && !dropped;
+    }
+
+    /** Empty where the table has rules that this program cannot show; single chains may still be asked. */
+    private static Optional<String> list(HostProgram iptables) {
+        try {
+            return Optional.of(iptables.list("--wait", "5", "-S")).filter(all -> all.contains("-P " + INPUT));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * What others put before our rule against some senders or ports, as fail2ban does, is meant and stays there. A rule that refuses everybody
+     * gets a copy of ours right before it. The one behind stays: it could only be deleted by its number, which may be another rule's by then.
+     */
+    private static void holdInput(HostProgram iptables, FilterChains chains) {
+        int copies = Collections.frequency(chains.rules(INPUT), LISTED);
+        if (copies == 0) {
+            hold(iptables, INPUT);
+            return;
+        }
+        chains.barrier(INPUT, LISTED).ifPresent(number -> {
+            if (copies > 1) {
+                var _ = runs(iptables, "-D", INPUT, RULE);
+            }
+            var placed = new ArrayList<>(RULE);
+            placed.addFirst(Integer.toString(number));
+            var _ = runs(iptables, "-I", INPUT, placed);
+        });
     }
 
     /** The same for what is forwarded alone. An engine has a chain for operators here only if it cares for IPv6 at all. */
@@ -137,7 +174,8 @@ final class AcceptRules {
 
     void remove() {
         for (var variant : variants) {
-            for (var chain : List.of(INPUT, FORWARDED)) {
+            // INPUT may have a copy.
+            for (var chain : List.of(INPUT, INPUT, FORWARDED)) {
                 var _ = runs(variant, "-D", chain, RULE);
             }
         }
