@@ -1,9 +1,11 @@
 package io.stackctl.node.docker;
 
 import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.node.limits.LogLimits;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.NetworkAssignment;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,16 @@ public interface ContainerRuntime extends AutoCloseable {
      */
     default FileOwners fileOwners() throws RuntimeFailure {
         return FileOwners.SAME;
+    }
+
+    /** What the engine, or else its machine, is set to. */
+    default ResolverDefaults resolverDefaults() throws RuntimeFailure {
+        return ResolverDefaults.NONE;
+    }
+
+    /** The name servers that the engine was last seen to be set to; empty where the machine's count. Does not block. */
+    default List<InetAddress> nameServers() {
+        return List.of();
     }
 
     /** The image that is there under a name, a name with digest, or an id. */
@@ -55,6 +67,16 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Containers that run on networks of ours, and are no tasks. */
     default List<JoinedContainer> joined() throws RuntimeFailure {
         return List.of();
+    }
+
+    /** Interfaces of running tasks whose hardware address does not follow from their IP address. */
+    default List<TaskInterface> oddInterfaces() throws RuntimeFailure {
+        return List.of();
+    }
+
+    /** Of a network as {@link #ensureNetwork} has left it; empty before that. Does not block. */
+    default Optional<GatewayRank> rank(NetworkId network) {
+        return Optional.empty();
     }
 
     /** Why containers here have no IPv6 addresses on networks that have some; empty when they have. */

@@ -1,11 +1,13 @@
 package io.stackctl.node.docker;
 
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.node.docker.ContainerOrder.Endpoint;
 import io.stackctl.node.docker.ContainerOrder.Networking;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.NetworkAssignment;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,17 +27,33 @@ public final class DockerRuntime implements ContainerRuntime {
     private final EngineHttp http;
     private final Owner owner;
     private final EngineNetworks networks;
+    private final OddInterfaces interfaces;
+    private final EngineResolver resolver = new EngineResolver(Path.of("/"));
 
     /** {@code address}: such as {@code unix:///var/run/docker.sock}. Nothing is asked of the engine yet. */
     public DockerRuntime(URI address, Owner owner) {
         this.http = new EngineHttp(address);
         this.owner = owner;
         this.networks = new EngineNetworks(http, owner);
+        this.interfaces = new OddInterfaces(http, owner);
     }
 
     @Override
     public EngineDescription describe() throws RuntimeFailure {
-        return EngineReader.read(http.call(EngineCall.get("info").within(EngineLimits.DESCRIBE)), http.apiVersion());
+        var info = http.call(EngineCall.get("info").within(EngineLimits.DESCRIBE));
+        resolver.look(info);
+        return EngineReader.read(info, http.apiVersion());
+    }
+
+    @Override
+    public ResolverDefaults resolverDefaults() throws RuntimeFailure {
+        resolver.look(http.info());
+        return resolver.defaults();
+    }
+
+    @Override
+    public List<InetAddress> nameServers() {
+        return resolver.servers();
     }
 
     @Override
@@ -113,6 +131,18 @@ public final class DockerRuntime implements ContainerRuntime {
     @Override
     public void ensureNetwork(NetworkAssignment network) throws RuntimeFailure {
         networks.ensure(network);
+        // Names are served on it next, and not even the first question is to go to the wrong servers.
+        resolver.look(http.info());
+    }
+
+    @Override
+    public Optional<GatewayRank> rank(NetworkId network) {
+        return networks.rank(network);
+    }
+
+    @Override
+    public List<TaskInterface> oddInterfaces() throws RuntimeFailure {
+        return interfaces.find();
     }
 
     @Override

@@ -31,6 +31,7 @@ final class EngineNetworks {
     /** Id to the engine's name, where that is another. */
     private final Map<String, String> names = new ConcurrentHashMap<>();
 
+    private final Map<NetworkId, GatewayRank> ranks = new ConcurrentHashMap<>();
     private final Ipv6Obstacles ipv6;
 
     EngineNetworks(EngineHttp http, Owner owner) {
@@ -52,6 +53,7 @@ final class EngineNetworks {
             // One that only lacks what others need to join it is made anew when no container is on it.
             if (whole || (NetworkRequest.fitsTasks(known, network) && isUsed(known))) {
                 ipv6.note(network, NetworkRequest.hasIpv6(known, network));
+                ranks.put(network.id(), GatewayRank.read(known));
                 return;
             }
             clear(known, network);
@@ -80,7 +82,11 @@ final class EngineNetworks {
         return ipv6.first();
     }
 
-    private static String wantedName(NetworkAssignment network) {
+    Optional<GatewayRank> rank(NetworkId network) {
+        return Optional.ofNullable(ranks.get(network));
+    }
+
+    static String wantedName(NetworkAssignment network) {
         return network.range().isPresent()
                 ? network.spec().name()
                 : network.id().value();
@@ -121,7 +127,9 @@ final class EngineNetworks {
             new RouterAdvertisements(Path.of("/")).keep();
         }
         try {
-            http.call(EngineCall.post("networks", "create").sending(NetworkRequest.of(network, name, owner)));
+            var request = NetworkRequest.of(network, name, owner);
+            http.call(EngineCall.post("networks", "create").sending(request));
+            ranks.put(network.id(), GatewayRank.read(request));
         } catch (RuntimeFailure failure) {
             if (failure.text().contains(OVERLAP)) {
                 var user = HiddenNetworks.of(http).userOf(network.subnet());
@@ -207,6 +215,7 @@ final class EngineNetworks {
         try {
             http.call(EngineCall.delete("networks", names.getOrDefault(id, id)));
             names.remove(id);
+            ranks.remove(new NetworkId(id));
             ipv6.forget(id);
         } catch (RuntimeFailure failure) {
             if (failure.kind() == Kind.NOT_FOUND) {

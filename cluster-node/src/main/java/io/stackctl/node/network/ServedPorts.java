@@ -1,6 +1,8 @@
 package io.stackctl.node.network;
 
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.TaskAddress;
+import io.stackctl.node.docker.GatewayRank;
 import io.stackctl.node.ingress.Backend;
 import io.stackctl.node.ingress.Frontend;
 import io.stackctl.node.ingress.Protocol;
@@ -19,18 +21,27 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The published ports that this node serves, each with the tasks behind it as they are reached from here. */
 final class ServedPorts {
     private final NodePicture picture;
+    private final Function<NetworkId, Optional<GatewayRank>> ranks;
 
     /** {@code picture}: as {@link OwnNode} leaves it. */
     ServedPorts(NodePicture picture) {
+        this(picture, _ -> Optional.empty());
+    }
+
+    /** {@code ranks}: of the networks as the engine has them, which may be under another name than the picture's, or without IPv6. */
+    ServedPorts(NodePicture picture, Function<NetworkId, Optional<GatewayRank>> ranks) {
+        this.ranks = ranks;
         this.picture = picture;
     }
 
@@ -258,16 +269,17 @@ final class ServedPorts {
     }
 
     /**
-     * The address that belongs to the way by which the task answers the world: of several networks the engine takes the first by name that
-     * is not internal. A client who asks one address and is answered by another does not listen.
+     * The address that belongs to the way by which the task answers the world.
+     * A client who asks one address and is answered by another does not listen.
      */
     private Optional<TaskAddress> answering(TaskAssignment task) {
-        return task.addresses().stream().min((one, other) -> {
-            int inside = Boolean.compare(isInternal(one), isInternal(other));
-            return inside != 0
-                    ? inside
-                    : one.network().value().compareTo(other.network().value());
-        });
+        return task.addresses().stream().min(Comparator.comparing(given -> rank(given.network())));
+    }
+
+    private GatewayRank rank(NetworkId network) {
+        return ranks.apply(network)
+                .or(() -> Optional.ofNullable(picture.networks().get(network)).map(GatewayRank::expected))
+                .orElseGet(() -> new GatewayRank(false, false, network.value()));
     }
 
     private boolean isInternal(TaskAddress given) {

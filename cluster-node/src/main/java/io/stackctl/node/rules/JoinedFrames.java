@@ -5,19 +5,17 @@ import io.stackctl.node.tunnel.HostProgram;
 import io.stackctl.spec.Ipv4Address;
 import java.io.IOException;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Leads frames of other nodes to containers that are no tasks. Nodes know the hardware address of everything on a network by its IP address; newer
- * engines give such containers any.
+ * Leads frames of other nodes to containers that are no tasks, or tasks of the first release. Nodes know the hardware address of everything on a
+ * network by its IP address; newer engines give such containers any.
  */
 final class JoinedFrames {
     private final HostProgram nft;
     private final String table;
-    private SortedMap<String, String> held = new TreeMap<>();
-    private boolean told;
+    private boolean removed;
 
     JoinedFrames(HostProgram nft, String table) {
         this.nft = nft;
@@ -33,7 +31,8 @@ final class JoinedFrames {
                 wanted.put(known, mac);
             }
         });
-        if (told && wanted.equals(held)) {
+        // One that is wanted is written each time, in one step: somebody may have flushed it.
+        if (removed && wanted.isEmpty()) {
             return;
         }
         // A table of bridges costs every frame a look, and most machines need none.
@@ -59,8 +58,7 @@ final class JoinedFrames {
                 throw refusal;
             }
         }
-        held = wanted;
-        told = true;
+        removed = wanted.isEmpty();
     }
 
     private static String removal(String table) {

@@ -205,4 +205,20 @@ class EngineNetworksTest {
         assertThat(engine.network("tools").path("EnableIPv6").asBoolean()).isFalse();
         assertThat(networks.ipv6Obstacle()).get().asString().contains("net.ipv6.conf.all.disable_ipv6 is 1");
     }
+
+    @Test
+    void aNetworkRanksAsTheEngineHasItAndNotAsItIsWanted() throws RuntimeFailure {
+        var wanted = withIpv6(RANGE);
+        networks.ensure(network(Optional.empty()));
+        engine.run(VISITOR);
+        var afterRestart = new EngineNetworks(
+                http, new Owner(new ClusterId("c"), new NodeId("n")), new Ipv6Obstacles(switchedOff));
+        afterRestart.ensure(wanted);
+        assertThat(afterRestart.rank(wanted.id())).contains(new GatewayRank(false, false, "n1"));
+        engine.removeContainers();
+        afterRestart.ensure(wanted);
+        assertThat(afterRestart.rank(wanted.id()))
+                .contains(new GatewayRank(false, true, "tools"))
+                .contains(GatewayRank.expected(wanted));
+    }
 }

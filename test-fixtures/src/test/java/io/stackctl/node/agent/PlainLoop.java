@@ -10,6 +10,7 @@ import io.stackctl.node.agent.task.ContainerOrders;
 import io.stackctl.node.agent.task.TaskTemplate;
 import io.stackctl.node.docker.DockerRuntime;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.ResolverDefaults;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.SecretFiles;
 import io.stackctl.node.docker.SecretFiles.Placed;
@@ -112,7 +113,7 @@ public final class PlainLoop implements AutoCloseable {
 
     private String create(TaskAssignment task, NodePicture picture) throws RuntimeFailure {
         var networks = List.copyOf(picture.networks().values());
-        var resolvConf = ContainerOrders.resolvConf(task, networks);
+        var resolvConf = ContainerOrders.resolvConf(task, networks, ResolverDefaults.NONE);
         var placed = files.place(task.key().task().value(), task.files(), resolvConf, _ -> Optional.empty());
         if (placed instanceof Placed.Ready(var binds)) {
             var template = new TaskTemplate(task, owner.node(), runtime::describe);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.PictureBuilder;
+import io.stackctl.node.docker.GatewayRank;
 import io.stackctl.node.ingress.PublishedPort;
 import io.stackctl.node.rules.Forwarding;
 import io.stackctl.node.rules.PortRules;
@@ -203,5 +204,25 @@ class ServedPortsTest {
         var web = task("web").on("front", "10.1.0.2");
         var picture = picture().with(web).publishing(web, 80).build();
         assertThat(rules(picture, true, true).asked()).isEmpty();
+    }
+
+    @Test
+    void theEnginesNameOfANetworkCountsAndIpv6BeforeThat() {
+        assertThat(ledTo(new GatewayRank(false, false, "a1"))).isEqualTo("[10.1.0.2 . 80]");
+        assertThat(ledTo(new GatewayRank(false, false, "traefik-public"))).isEqualTo("[10.2.0.2 . 80]");
+        assertThat(ledTo(new GatewayRank(false, true, "traefik-public"))).isEqualTo("[10.1.0.2 . 80]");
+    }
+
+    private static String ledTo(GatewayRank ofFirst) {
+        var web = task("web").on("a1", "10.1.0.2").on("b2", "10.2.0.2");
+        var picture = picture()
+                .network("a1", "10.1.0.0/24")
+                .network("b2", "10.2.0.0/24")
+                .with(web)
+                .serving(80, web)
+                .build();
+        var ports = new ServedPorts(
+                picture, id -> Optional.of(ofFirst).filter(_ -> id.value().equals("a1")));
+        return ports.rules(Set.of(), true, Forwarding.ALL).getFirst().passed().toString();
     }
 }

@@ -48,6 +48,9 @@ class JoinedContainersTest {
         assertThat(hosts.ask("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("timeout");
         frames.hold(Map.of(address("10.5.0.240"), "0e:11:22:33:44:55"));
         assertThat(hosts.ask("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("joined 10.5.0.2");
+        hosts.run("h2", "nft delete table bridge test");
+        frames.hold(Map.of(address("10.5.0.240"), "0e:11:22:33:44:55"));
+        assertThat(hosts.ask("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("joined 10.5.0.2");
         frames.hold(Map.of());
         assertThat(hosts.read("h2", "nft list tables bridge")).isEmpty();
     }

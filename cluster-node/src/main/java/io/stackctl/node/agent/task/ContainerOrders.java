@@ -6,6 +6,7 @@ import io.stackctl.node.docker.ContainerOrder.FileBind;
 import io.stackctl.node.docker.ContainerOrder.Networking;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.ResolverDefaults;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
@@ -19,11 +20,19 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** The container that a task's assignment amounts to on this node. */
 public final class ContainerOrders {
     /** Networks that every engine has, which a service may name instead of one of the cluster's. */
     private static final Predicate<String> PREDEFINED = List.of("host", "none", "bridge")::contains;
+
+    /**
+     * Options that a service alone can set. Taken from the machine, they would have the name of a service looked for in other domains
+     * first or only, or given up while the daemon restarts.
+     */
+    private static final Predicate<String> NOT_INHERITED =
+            Pattern.compile("(ndots|attempts):.*|no[-_]tld[-_]query").asMatchPredicate();
 
     private ContainerOrders() {}
 
@@ -147,7 +156,8 @@ public final class ContainerOrders {
      * What a container's resolver reads: our name server, on the bridge of its first network. Absent for one that is on
      * no network of ours, which keeps the engine's.
      */
-    public static Optional<String> resolvConf(TaskAssignment task, List<NetworkAssignment> networks) {
+    public static Optional<String> resolvConf(
+            TaskAssignment task, List<NetworkAssignment> networks, ResolverDefaults defaults) {
         if (networks.isEmpty()) {
             return Optional.empty();
         }
@@ -155,10 +165,20 @@ public final class ContainerOrders {
         var text = new StringBuilder("nameserver ")
                 .append(networks.getFirst().gateway())
                 .append('\n');
-        if (!naming.search().isEmpty()) {
-            text.append("search ").append(String.join(" ", naming.search())).append('\n');
+        // Nobody would answer for other domains.
+        boolean closed = naming.servers().isEmpty()
+                && networks.stream().allMatch(network -> network.spec().internal());
+        var inherited = new ResolverDefaults(
+                closed ? List.of() : defaults.search(),
+                defaults.options().stream().filter(NOT_INHERITED.negate()).toList());
+        var chosen = new ResolverDefaults(naming.search(), naming.options()).or(inherited);
+        // A dot is how one says "none".
+        var search =
+                chosen.search().stream().filter(domain -> !domain.equals(".")).toList();
+        if (!search.isEmpty()) {
+            text.append("search ").append(String.join(" ", search)).append('\n');
         }
-        var options = new ArrayList<>(naming.options());
+        var options = new ArrayList<>(chosen.options());
         // Who asks while the daemon restarts is to ask again until it is back: as often as resolvers can be told.
         for (var usual : List.of("attempts:5", "ndots:0")) {
             var name = usual.substring(0, usual.indexOf(':') + 1);

@@ -58,7 +58,8 @@ final class Preparation {
         if (!imageReady(task.key().service(), container.image(), container.pull())) {
             return new Progress.Waits("pulling image " + container.image());
         }
-        var resolvConf = ContainerOrders.resolvConf(task, networks);
+        var resolvConf =
+                ContainerOrders.resolvConf(task, networks, tools.runtime().resolverDefaults());
         var files = owners(task).of(task.files());
         var template = new TaskTemplate(task, tools.owner().node(), tools.runtime()::describe);
         var contents = new TaskFiles(task, template, tools.contents()::find);

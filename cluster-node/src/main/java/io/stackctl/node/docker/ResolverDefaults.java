@@ -1,0 +1,46 @@
+package io.stackctl.node.docker;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The search domains and options of a container whose service names none. */
+public record ResolverDefaults(List<String> search, List<String> options) {
+    public static final ResolverDefaults NONE = new ResolverDefaults(List.of(), List.of());
+
+    public ResolverDefaults {
+        search = List.copyOf(search);
+        options = List.copyOf(options);
+    }
+
+    /** As the C library reads a resolv.conf: the last line with domains counts, and every line with options. */
+    static ResolverDefaults read(Path file) {
+        List<String> lines;
+        try {
+            lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException none) {
+            return NONE;
+        }
+        var search = List.<String>of();
+        var options = new ArrayList<String>();
+        for (var line : lines) {
+            var words = List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+", -1));
+            var values = words.subList(1, words.size());
+            if (words.getFirst().equals("options")) {
+                options.addAll(values);
+            } else if (List.of("search", "domain").contains(words.getFirst()) && !values.isEmpty()) {
+                search = values;
+            }
+        }
+        return new ResolverDefaults(search, options);
+    }
+
+    /** Each list as a whole, or the other's where it is empty, as with Docker. */
+    public ResolverDefaults or(ResolverDefaults other) {
+        return new ResolverDefaults(
+                search.isEmpty() ? other.search : search, options.isEmpty() ? other.options : options);
+    }
+}

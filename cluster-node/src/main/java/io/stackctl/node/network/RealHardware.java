@@ -1,0 +1,85 @@
+package io.stackctl.node.network;
+
+import io.stackctl.node.docker.JoinedContainer;
+import io.stackctl.node.docker.TaskInterface;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.view.NodePicture;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The hardware addresses of containers here that other nodes cannot know. */
+final class RealHardware {
+    private static final Logger LOG = LoggerFactory.getLogger(RealHardware.class);
+
+    private final Frames frames;
+    private List<JoinedContainer> joined = List.of();
+    private List<TaskInterface> tasks = List.of();
+    private Optional<NodePicture> picture = Optional.empty();
+    private Map<Ipv4Address, String> told = Map.of();
+
+    /** Who leads frames to them. */
+    interface Frames {
+        void lead(Map<Ipv4Address, String> real) throws IOException;
+    }
+
+    RealHardware(Frames frames) {
+        this.frames = frames;
+    }
+
+    /** All that the engine has now. */
+    synchronized void seen(List<JoinedContainer> joined, List<TaskInterface> tasks) {
+        this.joined = List.copyOf(joined);
+        this.tasks = List.copyOf(tasks);
+        tell(wanted());
+    }
+
+    /** A task's IP address may be another's long before the next look at the engine, and that one would get no frame. */
+    synchronized void follow(NodePicture now) {
+        picture = Optional.of(now);
+        var wanted = wanted();
+        if (!wanted.equals(told)) {
+            tell(wanted);
+        }
+    }
+
+    private Map<Ipv4Address, String> wanted() {
+        var real = new TreeMap<Ipv4Address, String>();
+        if (!tasks.isEmpty()) {
+            var owners = picture.map(RealHardware::owners);
+            for (var place : tasks) {
+                if (owners.map(known -> place.task().equals(known.get(place.address())))
+                        .orElse(true)) {
+                    real.put(place.address(), place.mac());
+                }
+            }
+        }
+        joined.forEach(one -> real.put(one.container().address(), one.mac()));
+        return real;
+    }
+
+    private static Map<Ipv4Address, String> owners(NodePicture picture) {
+        var owners = new HashMap<Ipv4Address, String>();
+        for (var task : picture.tasks().values()) {
+            task.addresses()
+                    .forEach(given ->
+                            owners.put(given.address(), task.key().task().value()));
+        }
+        return owners;
+    }
+
+    /** What fails is tried again with the next look at the engine. */
+    private void tell(Map<Ipv4Address, String> real) {
+        told = real;
+        try {
+            frames.lead(real);
+        } catch (IOException failure) {
+            LOG.warn("other nodes do not reach containers that have joined networks here: {}", failure.getMessage());
+        }
+    }
+}
