@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 
 /**
@@ -126,6 +127,7 @@ final class NodeTables {
                         new ClientPathFile(folder.resolve("clients")),
                         new DnsServer(loops, DnsSettings.standard(Path.of("/etc/resolv.conf"))),
                         new IngressProxy(loops, IngressSettings.standard()),
+                        _ -> Optional.empty(),
                         retries)) {
             var picture = pictures.picture(self);
             follow(network, picture);

@@ -1,6 +1,7 @@
 package io.stackctl.node.agent;
 
 import io.stackctl.node.docker.JoinedContainer;
+import io.stackctl.node.docker.TaskInterface;
 import io.stackctl.node.rules.FirewallFaults;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
@@ -23,8 +24,12 @@ public interface DataPlane {
         follow(kept);
     }
 
-    /** {@code containers}: all that are on networks of the cluster here now, without being tasks. */
-    default void joined(List<JoinedContainer> containers) {}
+    /**
+     * Who is on networks of the cluster here now with a hardware address that may be any.
+     *
+     * @param containers all that are no tasks
+     */
+    default void joined(List<JoinedContainer> containers, List<TaskInterface> tasks) {}
 
     /**
      * Whether that node answers to encrypted packets; empty when this one shares no encrypted network with it.

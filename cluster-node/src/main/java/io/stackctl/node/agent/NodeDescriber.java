@@ -58,7 +58,7 @@ final class NodeDescriber {
     private List<AttachedContainer> attached() {
         try {
             var joined = runtime.joined();
-            plane.joined(joined);
+            plane.joined(joined, runtime.oddInterfaces());
             attached = joined.stream()
                     .map(JoinedContainer::container)
                     .sorted()

@@ -113,8 +113,9 @@ public final class Membership implements AutoCloseable {
                 tunnels,
                 new Firewall(identity.node()),
                 new ClientPathFile(DataFiles.clientPath(config.dataDirectory())),
-                new DnsServer(loops, DnsSettings.standard(RESOLV_CONF)),
+                new DnsServer(loops, DnsSettings.standard(RESOLV_CONF), runtime::nameServers),
                 new IngressProxy(loops, IngressSettings.standard()),
+                runtime::rank,
                 retries);
         var reporter = new Reporter();
         var leases = Leases.at(DataFiles.lease(config.dataDirectory()));

@@ -1,10 +1,13 @@
 package io.stackctl.node.network;
 
 import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.node.agent.DataPlane;
 import io.stackctl.node.agent.task.PortProbe;
 import io.stackctl.node.dns.DnsServer;
+import io.stackctl.node.docker.GatewayRank;
 import io.stackctl.node.docker.JoinedContainer;
+import io.stackctl.node.docker.TaskInterface;
 import io.stackctl.node.ingress.BindFailure;
 import io.stackctl.node.ingress.IngressProxy;
 import io.stackctl.node.metrics.NodeMeasures;
@@ -25,10 +28,10 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,6 +70,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private final ScheduledExecutorService retries;
     private final GuestNetworks guests = new GuestNetworks();
     private final LostMachines lost;
+    private final RealHardware hardware;
+    private final Function<NetworkId, Optional<GatewayRank>> ranks;
     private Optional<NodePicture> latest = Optional.empty();
     /** {@link #latest} is from an earlier life of the daemon. */
     private boolean kept;
@@ -88,12 +93,15 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
             ClientPathFile clientPath,
             DnsServer names,
             IngressProxy ports,
+            Function<NetworkId, Optional<GatewayRank>> ranks,
             ScheduledExecutorService retries) {
         this.tunnels = tunnels;
         this.firewall = firewall;
         this.clientPath = clientPath;
         this.names = names;
         this.ports = ports;
+        this.ranks = ranks;
+        this.hardware = new RealHardware(firewall::join);
         this.retries = retries;
         this.lost = new LostMachines(LostMachines::answers, firewall::end, firewall::endIpv6);
         long pause = FIREWALL_CHECK.toMillis();
@@ -169,7 +177,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
                 ? CompletableFuture.supplyAsync(() -> join(cluster), Thread::startVirtualThread)
                 : CompletableFuture.completedFuture(join(cluster));
         ports.passOn(ServedPorts.transit(picture, firewall.isThere()));
-        var served = new ServedPorts(picture);
+        hardware.follow(cluster);
+        var served = new ServedPorts(picture, ranks);
         var failed = ports.use(served.frontends());
         boolean filtered = filter(cluster, served);
         boolean joined = joining.join();
@@ -250,7 +259,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private synchronized void filterAgain() {
         guests.lookAgain();
         latest.ifPresent(lost::look);
-        var _ = latest.isEmpty() || filter(latest.get(), new ServedPorts(OwnNode.of(latest.get())));
+        var _ = latest.isEmpty() || filter(latest.get(), new ServedPorts(OwnNode.of(latest.get()), ranks));
     }
 
     /** Where the firewall leads port 53 there, a service can publish that port. */
@@ -285,14 +294,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     @Override
-    public void joined(List<JoinedContainer> containers) {
-        var real = new TreeMap<Ipv4Address, String>();
-        containers.forEach(joined -> real.put(joined.container().address(), joined.mac()));
-        try {
-            firewall.join(real);
-        } catch (IOException failure) {
-            LOG.warn("other nodes do not reach containers that have joined networks here: {}", failure.getMessage());
-        }
+    public void joined(List<JoinedContainer> containers, List<TaskInterface> tasks) {
+        hardware.seen(containers, tasks);
     }
 
     @Override

@@ -39,6 +39,7 @@ final class NodeNetworkTest {
             new ClientPathFile(Path.of("not-asked")),
             new DnsServer(loops, DnsSettings.standard(Path.of("/etc/resolv.conf"))),
             ports,
+            _ -> Optional.empty(),
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory()));
 
     @AfterEach
