@@ -81,7 +81,7 @@ final class Upstream {
         List<InetAddress> addresses = switch (outside) {
             case Outside.HostResolvers() -> {
                 var named = ofEngine.get();
-                yield named.isEmpty() ? resolvConf.servers() : named;
+                yield own.containsAll(named) ? resolvConf.servers() : named;
             }
             case Outside.Servers(var given) -> given;
             case Outside.Nobody() -> List.of();

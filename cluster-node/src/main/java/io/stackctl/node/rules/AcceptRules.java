@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /*
  * Two chains of others have a say in what is ours, and each gets one rule. Docker drops what comes from one network to another; in
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
  */
 /** The rules that let our connections pass the machine's other firewalls. */
 final class AcceptRules {
+    private static final Logger LOG = LoggerFactory.getLogger(AcceptRules.class);
     private static final String FORWARDED = "DOCKER-USER";
     private static final String INPUT = "INPUT";
     private static final String FORWARD = "FORWARD";
@@ -125,9 +128,10 @@ final class AcceptRules {
             return;
         }
         chains.barrier(INPUT, LISTED).ifPresent(number -> {
-            if (copies > 1) {
-                var _ = runs(iptables, "-D", INPUT, RULE);
+            if (copies > 1 && !runs(iptables, "-D", INPUT, RULE)) {
+                return;
             }
+            LOG.warn("rule {} of INPUT would refuse other nodes and questions for names: ours goes before it", number);
             var placed = new ArrayList<>(RULE);
             placed.addFirst(Integer.toString(number));
             var _ = runs(iptables, "-I", INPUT, placed);
