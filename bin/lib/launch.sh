@@ -43,22 +43,33 @@ stackctl_fail() {
   exit 1
 }
 
+# stackctl_kind_of WORD: the kinds of commands that are called all day, by their first word. Each kind has a cache of classes, which
+# packaging/train makes.
+stackctl_kind_of() {
+  case $1 in
+    ls | list) stackctl_kind=ls stackctl_reads_files= ;;
+    ps | services) stackctl_kind=ps stackctl_reads_files= ;;
+    __complete) stackctl_kind=__complete stackctl_reads_files= ;;
+    config) stackctl_kind=config stackctl_reads_files=yes ;;
+    deploy | up | diff) stackctl_kind=deploy stackctl_reads_files=yes ;;
+    *) stackctl_kind= stackctl_reads_files=yes ;;
+  esac
+}
+
 # stackctl_launch ARGUMENTS...: becomes java.
 stackctl_launch() {
   stackctl_locale=${LC_ALL+"=$LC_ALL"}
-  case ${1-} in
-    ls | list | ps | services | __complete)
-      stackctl_environment=
-      # A place for each thread's memory takes longer to make than such a command uses it.
-      export MALLOC_ARENA_MAX=1
-      ;;
-    *)
-      stackctl_environment=/usr/bin/env
-      # Some shells complain about the zero bytes between variables.
-      { stackctl_restored=$(stackctl_changed_by_shells); } 2>/dev/null &&
-        stackctl_environment="/usr/bin/env -u PWD -u OLDPWD -u SHLVL -u _ -- $stackctl_restored"
-      ;;
-  esac
+  stackctl_kind_of "${1-}"
+  if [ -n "$stackctl_reads_files" ]; then
+    stackctl_environment=/usr/bin/env
+    # Some shells complain about the zero bytes between variables.
+    { stackctl_restored=$(stackctl_changed_by_shells); } 2>/dev/null &&
+      stackctl_environment="/usr/bin/env -u PWD -u OLDPWD -u SHLVL -u _ -- $stackctl_restored"
+  else
+    stackctl_environment=
+    # A place for each thread's memory takes longer to make than such a command uses it.
+    export MALLOC_ARENA_MAX=1
+  fi
   if [ -r "$stackctl_home/runtime/release" ]; then
     stackctl_jar=$stackctl_home/jars/$stackctl_program-launcher.jar
     stackctl_java_home=$stackctl_home/runtime
@@ -73,7 +84,7 @@ stackctl_launch() {
 
   # A cache of loaded and linked classes, trained by packaging/train: that of the command or of the node's role, where there is one, or that of
   # the program. A command that has its own ends before it gets warm.
-  stackctl_cache=${stackctl_jar%-launcher.jar}-${1-}.jsa
+  stackctl_cache=${stackctl_jar%-launcher.jar}-$stackctl_kind.jsa
   if [ -r "$stackctl_cache" ]; then
     stackctl_options="\"-XX:SharedArchiveFile=\$stackctl_cache\" $stackctl_options"
   else
