@@ -73,7 +73,10 @@ make_tree() {
 
   "$tree/runtime/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$tree/jars/stackctl-launcher.jar" io.stackctl.cli.Manual \
     "$tree/help" "$tree/share/man/man1"
-  gzip -9n "$tree"/share/man/man1/*
+  mkdir "$tree/share/man/man8"
+  daemon_help=$("$tree/bin/stackd" --help)
+  printf '%s\n' "$daemon_help" | awk -f packaging/daemon-page.awk > "$tree/share/man/man8/stackd.8"
+  gzip -9n "$tree"/share/man/man?/*
   completion stackctl.bash "$tree/share/bash-completion/completions/stackctl"
   completion _stackctl "$tree/share/zsh/site-functions/_stackctl"
   completion stackctl.fish "$tree/share/fish/vendor_completions.d/stackctl.fish"
