@@ -16,7 +16,7 @@ commit_time() {
 package_version() {
   tree_version=$(sed -n 's/.*<revision>\(.*\)<\/revision>.*/\1/p' pom.xml)
   case $tree_version in
-    *-SNAPSHOT) echo "${tree_version%-SNAPSHOT}~$(git log -1 --date=format:%Y%m%d%H%M%S --format=%cd.%h)" ;;
+    *-SNAPSHOT) echo "${tree_version%-SNAPSHOT}~$(date -u -d "@$(commit_time)" +%Y%m%d%H%M%S).$(git rev-parse HEAD | cut -c 1-12)" ;;
     *) echo "$tree_version" ;;
   esac
 }
@@ -29,6 +29,18 @@ package_architecture() {
   esac
 }
 
+# enter_commit FOLDER: goes on in a new clone there, so that neither edits, nor jars of earlier builds, nor the caller's settings get into the tree.
+enter_commit() {
+  has_program git || install_packages "the build" git
+  has_program objcopy || install_packages "jlink, which makes the small Java," binutils
+  [ -z "$(git status --porcelain)" ] || echo "changes that are not committed are left out" >&2
+  umask 022
+  export TZ=UTC LC_ALL=C.UTF-8
+  git clone -q -c advice.detachedHead=false -c core.autocrlf=false . "$1"
+  cd "$1"
+  . packaging/tree.sh
+}
+
 build_jars() {
   echo "==> building"
   mvn -B -q -Pquick -T 1C -Dstyle.color=never -Dmaven.test.skip=true \
@@ -39,6 +51,21 @@ build_jars() {
 completion() {
   mkdir -p "${2%/*}"
   cp "stackctl/src/main/resources/io/stackctl/cli/completion/$1" "$2"
+}
+
+# missing_caches TREE: the names of what the launchers look for and the training has not made.
+missing_caches() {
+  for cache in stackctl.forms stackctl.aot stackd.aot stackd-worker.aot \
+    $(sed -n 's/.*) stackctl_kind=\([^ ][^ ]*\) .*/stackctl-\1.jsa/p' "$1/bin/lib/launch.sh"); do
+    [ -s "$1/jars/$cache" ] || printf ' %s' "$cache"
+  done
+}
+
+tell_missing_caches() {
+  caches=$(missing_caches "$1")
+  [ -n "$caches" ] || return 0
+  echo "these caches are missing, so their programs start more slowly:$caches" >&2
+  [ "$(id -u)" = 0 ] || echo "only root can train those of the daemon and of the commands that ask it" >&2
 }
 
 # make_tree FOLDER
@@ -89,6 +116,7 @@ make_tree() {
   chmod -R u=rwX,go=rX "$tree"
   find "$tree" -exec touch -h -d "@$(commit_time)" {} +
   echo "==> training its caches of classes"
-  packaging/train --tree "$tree" || echo "package: goes on without a cache; commands start a little slower" >&2
+  packaging/train --tree "$tree" || echo "the training failed" >&2
+  tell_missing_caches "$tree"
   find "$tree" -exec touch -h -d "@$(commit_time)" {} +
 }
