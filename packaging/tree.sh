@@ -110,7 +110,7 @@ make_tree() {
 
   cp packaging/systemd/stackd.service "$tree/share/"
   git archive HEAD README.md ARCHITECTURE.md CONTRIBUTING.md docs samples ':!docs/benchmarks/' | tar -x -C "$tree/share"
-  packaging/licences "$tree/jars/lib" "$tree/share"
+  packaging/licences "$tree"
 
   # The daemon's unit and the launchers are the only files with a mode of their own.
   chmod -R u=rwX,go=rX "$tree"

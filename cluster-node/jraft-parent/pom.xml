@@ -6,6 +6,8 @@
   <artifactId>jraft-parent</artifactId>
   <version>1.4.1</version>
   <packaging>pom</packaging>
+  <!-- jraft-core inherits it, and packages name it. -->
+  <licenses><license><name>Apache-2.0</name></license></licenses>
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.9.1</version></dependency>
