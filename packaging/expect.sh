@@ -16,17 +16,30 @@ retried() {
   done
 }
 
+# online COMMAND...: a trial in a network of its own downloads in the one it came from, which TRIAL_DOWNLOADS names.
+online() {
+  if [ -n "${TRIAL_DOWNLOADS-}" ]; then nsenter "--net=$TRIAL_DOWNLOADS" "$@"; else "$@"; fi
+}
+
+# The scripts of packages run in the trial's network.
+apt_install() {
+  online apt-get install -y -q --download-only "$@" && DEBIAN_FRONTEND=noninteractive RUNLEVEL=1 apt-get install -y -q "$@"
+}
+
 answers() { curl -fsS http://127.0.0.1:8000/ | grep -q 'counted by redis'; }
 serves() { retried answers; }
 
 containers() { docker ps -q --no-trunc --filter label=io.stackctl.cluster | sort; }
 
 start_engine() {
-  { command -v dockerd && command -v curl; } >/dev/null || expect "an engine" env DEBIAN_FRONTEND=noninteractive RUNLEVEL=1 apt-get install -y -q docker.io curl
+  { command -v dockerd && command -v curl; } >/dev/null || expect "an engine" apt_install docker.io curl
   setsid dockerd >/var/log/dockerd.log 2>&1 </dev/null &
   expect "the engine starts" retried docker version
-  expect "the sample's images" samples/demo/images
+  expect "the sample's images" online samples/demo/images
 }
+
+# For the next trial, once no daemon runs.
+clear_engine() { containers | xargs -r docker rm -f && docker network prune -f; }
 
 # deploy_sample TOOL...: what runs the tool.
 deploy_sample() {
