@@ -30,6 +30,9 @@ final class IdleCluster implements AutoCloseable {
             "-XX:MaxHeapFreeRatio=25",
             "-Xss256k",
             "-XX:+UseCompactObjectHeaders",
+            "-XX:Tier4InvocationThreshold=50000",
+            "-XX:Tier4MinInvocationThreshold=6000",
+            "-XX:Tier4CompileThreshold=150000",
             "-Dio.netty.allocator.numDirectArenas=1");
     private static final List<String> OF_MANY_DAEMONS = List.of("-XX:+UseSerialGC", "-Xmx4g", "-Xss256k");
 

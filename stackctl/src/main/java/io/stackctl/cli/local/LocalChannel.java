@@ -17,9 +17,12 @@ import java.util.function.Supplier;
 
 /**
  * Calls to the daemon behind a socket, each on a connection of its own. What is asked in many messages goes over a channel of gRPC, made when the
- * first needs it.
+ * first needs it; so do the later calls of a command that makes many.
  */
 public final class LocalChannel extends ManagedChannel {
+    /** A connection costs the daemon several times what a call does. So many of them cost what the start of that channel does. */
+    static final int OWN_CALLS = 100;
+
     final Path socket;
     final int answerBytes;
     final int metadataBytes;
@@ -28,6 +31,7 @@ public final class LocalChannel extends ManagedChannel {
     private final Supplier<ManagedChannel> others;
     private final Set<LocalCall<?, ?>> streams = new HashSet<>();
     private Optional<ManagedChannel> opened = Optional.empty();
+    private int ownCalls;
     private boolean closed;
 
     /**
@@ -66,6 +70,12 @@ public final class LocalChannel extends ManagedChannel {
             if (closed || !method.getType().clientSendsOneMessage()) {
                 return others().newCall(method, options);
             }
+            if (ownCalls == OWN_CALLS) {
+                // A daemon that was away is found as soon as by a new connection.
+                others().resetConnectBackoff();
+                return others().newCall(method, options);
+            }
+            ownCalls++;
         }
         return own.newCall(method, options);
     }

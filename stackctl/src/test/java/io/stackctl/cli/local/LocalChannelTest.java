@@ -36,6 +36,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -345,5 +346,21 @@ class LocalChannelTest {
         }
         call.halfClose();
         assertThat(call.read()).isNull();
+    }
+
+    @Test
+    void whoAsksVeryOftenGetsAConnectionThatStays() {
+        var kept = new AtomicInteger();
+        channel = new LocalChannel(socket, ANSWER_BYTES, METADATA_BYTES, () -> {
+            kept.incrementAndGet();
+            return streams();
+        });
+        byte[] word = {1};
+
+        for (int call = 1; call <= LocalChannel.OWN_CALLS + 2; call++) {
+            assertThat(ClientCalls.blockingUnaryCall(channel, ECHO, CallOptions.DEFAULT, word))
+                    .isEqualTo(word);
+            assertThat(kept).hasValue(call > LocalChannel.OWN_CALLS ? 1 : 0);
+        }
     }
 }
