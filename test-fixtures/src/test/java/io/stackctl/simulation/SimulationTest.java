@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Thousands of clusters, each drawn from a seed. {@code -Dsimulation.seeds=N} says how many, {@code -Dsimulation.first=N}
@@ -20,9 +18,7 @@ import org.junit.jupiter.api.Timeout;
 class SimulationTest {
     private static final int SHOWN = 10;
 
-    /** It gets what other steps leave of the processor: on a slow machine that is more than the usual limit for a test that hangs. */
     @Test
-    @Timeout(value = 35, unit = TimeUnit.MINUTES)
     void whateverHappensEveryPromiseHolds() {
         var coverage = new Coverage();
         var failures = new ConcurrentSkipListMap<Long, Throwable>();
