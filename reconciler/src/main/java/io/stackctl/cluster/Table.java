@@ -340,22 +340,36 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         if (this == other) {
             return true;
         }
-        return other instanceof Table<?, ?> that && size() == that.size() && rows().equals(that.rows());
+        return other instanceof Table<?, ?> that && same(root, that.root);
     }
 
-    private List<Map.Entry<K, V>> rows() {
-        var rows = new ArrayList<Map.Entry<K, V>>(size());
-        forEach((key, value) -> rows.add(Map.entry(key, value)));
+    /** Trees that begin with the same key have the same keys on each side of it, so what they share is passed over. */
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean same(@Nullable Row<?, ?> one, @Nullable Row<?, ?> other) {
+        if (one == other) {
+            return true;
+        }
+        if (one == null || other == null || one.size != other.size) {
+            return false;
+        }
+        return one.key.equals(other.key)
+                ? one.value.equals(other.value) && same(one.left, other.left) && same(one.right, other.right)
+                : rows(one).equals(rows(other));
+    }
+
+    private static <K, V> List<Map.Entry<K, V>> rows(@Nullable Row<K, V> from) {
+        var rows = new ArrayList<Map.Entry<K, V>>();
+        walk(from, (key, value) -> rows.add(Map.entry(key, value)));
         return rows;
     }
 
     @Override
     public int hashCode() {
-        return rows().hashCode();
+        return rows(root).hashCode();
     }
 
     @Override
     public String toString() {
-        return rows().toString();
+        return rows(root).toString();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class TableTest {
@@ -62,6 +63,31 @@ class TableTest {
         table.forEachChange(table.with(5_000, new Watched(-1)), (key, _) -> told.add(key), told::add);
         assertThat(told).containsExactly(5_000);
         assertThat(Watched.compared).isLessThan(50);
+    }
+
+    @Test
+    void tablesAreEqualWhenTheirRowsAreWhateverOrderTheyCameIn() {
+        var random = new Random(7);
+        var tables = new ArrayList<Table<Integer, Integer>>();
+        var maps = new ArrayList<TreeMap<Integer, Integer>>();
+        var table = Table.<Integer, Integer>empty();
+        var map = new TreeMap<Integer, Integer>();
+        for (int round = 0; round < 600; round++) {
+            int key = random.nextInt(6);
+            if (random.nextInt(4) == 0) {
+                table = table.without(key);
+                map.remove(key);
+            } else {
+                int value = random.nextInt(2);
+                table = table.with(key, value);
+                map.put(key, value);
+            }
+            for (int earlier = 0; earlier < round; earlier++) {
+                assertThat(table.equals(tables.get(earlier))).isEqualTo(map.equals(maps.get(earlier)));
+            }
+            tables.add(table);
+            maps.add(new TreeMap<>(map));
+        }
     }
 
     /** Counts how often rows are compared. */
