@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Serving;
 import io.stackctl.fixtures.LargeCluster;
+import io.stackctl.node.agent.LocalState;
 import io.stackctl.node.dns.DnsServer;
 import io.stackctl.node.dns.DnsSettings;
 import io.stackctl.node.docker.Bridge;
@@ -24,11 +25,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 
 /**
- * What one node of five does to have 1,000 services of 10 tasks in its kernel and its resolver: all of them at once, as its daemon does
+ * What one node of five does to have 1,000 services of 10 tasks in its kernel, its resolver and on its disk: all of them at once, as its daemon does
  * on a new machine, and then one task in the place of another. In a process and a network of its own, without an engine.
  */
 final class NodeTables {
@@ -103,10 +106,17 @@ final class NodeTables {
         return ticks;
     }
 
-    private static void follow(NodeNetwork network, NodePicture picture) throws IOException {
+    /** All that a node does before it confirms a revision; as its agent does, both at once. */
+    private static void follow(NodeNetwork network, LocalState disk, NodePicture picture) throws Exception {
         long used = processorTime();
         long begin = System.nanoTime();
+        var kept = new FutureTask<>(() -> {
+            disk.write(picture, Map.of());
+            return picture;
+        });
+        Thread.startVirtualThread(kept);
         network.follow(picture);
+        var _ = kept.get();
         System.out.println(System.nanoTime() - begin);
         System.out.println(processorTime() - used);
     }
@@ -117,6 +127,7 @@ final class NodeTables {
         var cluster = new LargeCluster(NODES, networks, SERVICES / networks, TASKS, PUBLISHING);
         var self = LargeCluster.nodeId(0);
         var folder = Files.createTempDirectory("node-tables");
+        var disk = new LocalState(folder.resolve("assignment"));
         var loops = EventLoops.start(2);
         var pictures = Pictures.of(cluster.state());
         makeBridges(pictures, networks);
@@ -130,7 +141,7 @@ final class NodeTables {
                         _ -> Optional.empty(),
                         retries)) {
             var picture = pictures.picture(self);
-            follow(network, picture);
+            follow(network, disk, picture);
             for (int i = 0; i < CHANGES; i++) {
                 int service = i * SERVICES / CHANGES;
                 List<Change> changes = List.of(
@@ -140,7 +151,7 @@ final class NodeTables {
                 pictures = pictures.next(
                         state.with(changes).restoredAs(state.revision().next(), Instant.EPOCH), changes);
                 var next = pictures.picture(self);
-                follow(network, next);
+                follow(network, disk, next);
             }
             var _ = retries.shutdownNow();
         }

@@ -93,7 +93,7 @@ final class Follower implements AutoCloseable {
         var wait = IDLE;
         try {
             while (true) {
-                news.await(wait);
+                await(wait);
                 var told = latest;
                 if (told.isEmpty()) {
                     continue;
@@ -116,6 +116,25 @@ final class Follower implements AutoCloseable {
             }
         } catch (InterruptedException _) {
             // The daemon stops.
+        }
+    }
+
+    /** Waits for news. A node that has nothing else to do tidies its disk meanwhile. */
+    private void await(Duration atMost) throws InterruptedException {
+        if (!atMost.equals(IDLE)) {
+            news.await(atMost);
+        } else if (!news.await(AgentLimits.KEEP_WHOLE_AFTER)) {
+            compact();
+            news.await(IDLE);
+        }
+    }
+
+    private void compact() {
+        try {
+            disk.compact();
+        } catch (IOException failure) {
+            // File and journal are as they were, and the next change tries again.
+            LOG.warn("cannot write the node's tasks to disk anew: {}", failure.toString());
         }
     }
 
@@ -180,5 +199,8 @@ final class Follower implements AutoCloseable {
     @Override
     public void close() {
         Threads.end(List.of(thread), Limits.CLOSE_WAIT);
+        if (!thread.isAlive()) {
+            compact();
+        }
     }
 }

@@ -5,40 +5,49 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.store.DurableFiles;
 import io.stackctl.view.NodePicture;
+import io.stackctl.view.PictureDelta;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.PictureCodec;
 import io.stackctl.wire.StatusCodec;
+import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.KeptPicture;
 import io.stackctl.wire.proto.TaskReport;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+/*
+ * A node confirms a revision only when it is kept, so writing stands between a task and its first request. All of a picture grows with the
+ * cluster, and has to be forced to the disk before it replaces the file. So only what changed is written at once, into a journal, and the
+ * whole when the node has time or the journal is long.
+ */
 /**
- * The node's last picture and its tasks' last statuses in a file, so that a daemon that starts anew serves names and
+ * The node's last picture and its tasks' last statuses on disk, so that a daemon that starts anew serves names and
  * ports, and takes up its containers, before it reaches a manager. Holds no secret; the environment of services is in
  * it, and so it is for the daemon's user alone.
  */
 public final class LocalState {
+    /** Of the file, and of each entry of its journal. */
     private static final int FORMAT = 1;
 
     private final Path file;
+    private final ChangeJournal journal;
     /** Of the newest picture that the node followed. */
     private long precedence;
 
+    /** What file and journal hold together; empty until this object has written the file, and after a failure. */
+    private Optional<Kept> written = Optional.empty();
+
     public LocalState(Path file) {
         this.file = file;
+        this.journal = new ChangeJournal(file.resolveSibling(file.getFileName() + ".changes"));
     }
 
     /** What was kept. */
@@ -53,25 +62,41 @@ public final class LocalState {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
+        // Before the file: one that is replaced in between holds these changes.
+        var changes = journal.read();
+        var whole = Files.readAllBytes(file);
         try {
-            var kept = KeptPicture.parseFrom(Files.readAllBytes(file));
-            if (kept.getFormat() > FORMAT) {
-                throw new IOException(file + " was written by a newer version of stackctl: upgrade this node");
-            }
-            if (!kept.getNodeId().equals(node.value())) {
-                throw new IOException(file + " belongs to node " + kept.getNodeId() + ", not to " + node);
-            }
             var statuses = new TreeMap<TaskKey, Status>();
-            for (var report : kept.getReportsList()) {
-                statuses.put(key(report), StatusCodec.fromMessage(report.getStatus()));
+            var picture = apply(whole, node, Optional.empty(), statuses);
+            for (var change : changes.entriesFor(whole)) {
+                picture = apply(change, node, Optional.of(picture), statuses);
             }
-            precedence = Math.max(
-                    kept.getPicture().getPrecedence(), kept.getPicture().getRevision());
-            var picture = PictureCodec.fromMessage(kept.getPicture(), node, Optional.empty());
             return Optional.of(new Kept(picture, statuses));
         } catch (DecodeException damaged) {
             throw new IOException(file + " is damaged: " + damaged.getMessage(), damaged);
         }
+    }
+
+    /** The picture after the file, or after one entry of its journal; {@code statuses} are changed to those of then. */
+    private NodePicture apply(byte[] bytes, NodeId node, Optional<NodePicture> before, Map<TaskKey, Status> statuses)
+            throws IOException, DecodeException {
+        var kept = KeptPicture.parseFrom(bytes);
+        if (kept.getFormat() > FORMAT) {
+            throw new IOException(file + " was written by a newer version of stackctl: upgrade this node");
+        }
+        if (!kept.getNodeId().equals(node.value())) {
+            throw new IOException(file + " belongs to node " + kept.getNodeId() + ", not to " + node);
+        }
+        for (var report : kept.getReportsList()) {
+            if (report.hasStatus()) {
+                statuses.put(key(report), StatusCodec.fromMessage(report.getStatus()));
+            } else {
+                statuses.remove(key(report));
+            }
+        }
+        precedence =
+                Math.max(kept.getPicture().getPrecedence(), kept.getPicture().getRevision());
+        return PictureCodec.fromMessage(kept.getPicture(), node, before);
     }
 
     /**
@@ -91,11 +116,13 @@ public final class LocalState {
     }
 
     static TaskReport report(TaskKey key, Status status) {
+        return naming(key).setStatus(StatusCodec.toMessage(status)).build();
+    }
+
+    private static TaskReport.Builder naming(TaskKey key) {
         return TaskReport.newBuilder()
                 .setServiceId(key.service().value())
-                .setTaskId(key.task().value())
-                .setStatus(StatusCodec.toMessage(status))
-                .build();
+                .setTaskId(key.task().value());
     }
 
     /**
@@ -103,23 +130,62 @@ public final class LocalState {
      * before, whole. Managers tell the node the rest when it is back.
      */
     public synchronized void write(NodePicture picture, Map<TaskKey, Status> statuses) throws IOException {
-        var kept = KeptPicture.newBuilder()
-                .setFormat(FORMAT)
-                .setNodeId(picture.node().value())
-                .setPicture(PictureCodec.toMessage(picture).setPrecedence(precedence));
-        statuses.forEach((key, status) -> kept.addReports(report(key, status)));
-        Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-        var unfinished = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(unfinished);
-        var own = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        try (var channel =
-                FileChannel.open(unfinished, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), own)) {
-            var bytes = ByteBuffer.wrap(kept.build().toByteArray());
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
+        var next = new Kept(picture, new TreeMap<>(statuses));
+        boolean room = journal.entries() < AgentLimits.JOURNAL_ENTRIES && journal.bytes() < AgentLimits.JOURNAL_BYTES;
+        var change = written.filter(_ -> room).flatMap(before -> change(before, next));
+        written = Optional.empty();
+        if (change.isPresent()) {
+            journal.append(change.get().toByteArray());
+        } else {
+            writeWhole(next);
         }
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        written = Optional.of(next);
+    }
+
+    /** Has the file alone hold all that was written: versions that know no journal read it, and it is on the disk. */
+    public synchronized void compact() throws IOException {
+        if (written.isPresent() && journal.entries() > 0) {
+            var all = written.get();
+            written = Optional.empty();
+            writeWhole(all);
+            written = Optional.of(all);
+        }
+    }
+
+    /** Empty where no change leads from one to the other: an older manager that takes over tells less, and in another order. */
+    private Optional<KeptPicture> change(Kept before, Kept after) {
+        var picture = after.picture();
+        var delta = PictureDelta.inDetail(before.picture(), picture);
+        if (!delta.appliedTo(before.picture(), picture.revision()).equals(picture)) {
+            return Optional.empty();
+        }
+        var change = message(
+                picture.node(),
+                PictureCodec.toMessage(delta).setRevision(picture.revision().value()));
+        after.statuses().forEach((key, status) -> {
+            if (!status.equals(before.statuses().get(key))) {
+                change.addReports(report(key, status));
+            }
+        });
+        before.statuses().keySet().stream()
+                .filter(key -> !after.statuses().containsKey(key))
+                .forEach(key -> change.addReports(naming(key)));
+        return Optional.of(change.build());
+    }
+
+    private KeptPicture.Builder message(NodeId node, Assignments.Builder picture) {
+        return KeptPicture.newBuilder()
+                .setFormat(FORMAT)
+                .setNodeId(node.value())
+                .setPicture(picture.setPrecedence(precedence));
+    }
+
+    private void writeWhole(Kept all) throws IOException {
+        var kept = message(all.picture().node(), PictureCodec.toMessage(all.picture()));
+        all.statuses().forEach((key, status) -> kept.addReports(report(key, status)));
+        var whole = kept.build().toByteArray();
+        Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
+        DurableFiles.replace(file, whole);
+        journal.begin(whole);
     }
 }

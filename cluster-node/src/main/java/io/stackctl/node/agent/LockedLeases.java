@@ -83,6 +83,7 @@ public final class LockedLeases implements AutoCloseable {
         statuses.put(task, Statuses.leaseOver(before, Optional.empty(), now));
         try {
             disk.write(kept.picture(), statuses);
+            disk.compact();
         } catch (IOException failure) {
             LOG.warn("cannot keep on disk that task {} was stopped: {}", task.task(), failure.toString());
         }

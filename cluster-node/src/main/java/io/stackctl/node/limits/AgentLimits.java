@@ -105,6 +105,15 @@ public final class AgentLimits {
     /** Statuses of tasks are written to the node's disk at most this often. */
     public static final Duration KEEP_STATUSES_EVERY = Duration.ofMillis(500);
 
+    /** When nothing has changed for this long, the node's picture is written whole in the place of its journal. */
+    public static final Duration KEEP_WHOLE_AFTER = Duration.ofSeconds(3);
+
+    /** It is also after so many changes: a daemon that was killed reads each of them before it serves again. */
+    public static final int JOURNAL_ENTRIES = 100;
+
+    /** And after changes of so many bytes. */
+    public static final long JOURNAL_BYTES = 1 << 20;
+
     /** Reports that are not accepted for this long are sent again. */
     public static final Duration REPORT_RESEND = Duration.ofSeconds(10);
 

@@ -1,0 +1,200 @@
+package io.stackctl.node.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.fixtures.LargeCluster;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.Pictures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LocalStateTest {
+    private static final NodeId NODE = LargeCluster.nodeId(0);
+    private static final Serving IN = new Serving.In(new Revision(1));
+    private static final LargeCluster SMALL = new LargeCluster(3, 1, 4, 2, 2);
+
+    private final Path file;
+    private final Path journal;
+    private final LocalState disk;
+
+    LocalStateTest(@TempDir Path folder) {
+        file = folder.resolve("agent/assignment");
+        journal = folder.resolve("agent/assignment.changes");
+        disk = new LocalState(file);
+    }
+
+    /** What the node has at first, and after each of so many tasks was replaced. */
+    private static List<LocalState.Kept> history(LargeCluster cluster, int changes) {
+        var pictures = Pictures.of(cluster.state());
+        var all = new ArrayList<>(List.of(kept(pictures.picture(NODE))));
+        for (int number = 0; number < changes; number++) {
+            int service = number % cluster.services();
+            int attempt = number / cluster.services();
+            List<Change> change = List.of(
+                    new Change.PutTask(cluster.task(service, 0, attempt + 1, IN)),
+                    new Change.RemoveTask(cluster.task(service, 0, attempt, IN).key()));
+            var state = pictures.state();
+            pictures =
+                    pictures.next(state.with(change).restoredAs(state.revision().next(), Instant.EPOCH), change);
+            all.add(kept(pictures.picture(NODE)));
+        }
+        return all;
+    }
+
+    private static LocalState.Kept kept(NodePicture picture) {
+        var statuses = new TreeMap<TaskKey, Status>();
+        picture.tasks().keySet().forEach(key -> statuses.put(key, Status.of(Phase.RUNNING, Instant.EPOCH, "started")));
+        return new LocalState.Kept(picture, statuses);
+    }
+
+    private void write(List<LocalState.Kept> states) throws IOException {
+        for (var state : states) {
+            disk.write(state.picture(), state.statuses());
+        }
+    }
+
+    private LocalState.Kept afterRestart() throws IOException {
+        return new LocalState(file).read(NODE).orElseThrow();
+    }
+
+    @Test
+    void aDaemonThatIsKilledFindsWhatItWroteLast() throws IOException {
+        for (var state : history(SMALL, 12)) {
+            write(List.of(state));
+            assertThat(afterRestart()).isEqualTo(state);
+        }
+        assertThat(Files.getAttribute(journal, "unix:mode")).isEqualTo(0100600);
+    }
+
+    @Test
+    void oneChangeWritesLittleHoweverLargeTheClusterIs() throws IOException {
+        var states = history(new LargeCluster(5, 1, 200, 10, 20), 1);
+        write(states.subList(0, 1));
+        var whole = Files.readAllBytes(file);
+
+        write(states.subList(1, 2));
+
+        assertThat(whole).hasSizeGreaterThan(100_000);
+        assertThat(file).hasBinaryContent(whole);
+        assertThat(Files.size(journal)).isLessThan(1_000);
+        assertThat(afterRestart()).isEqualTo(states.getLast());
+    }
+
+    @Test
+    void aJournalThatLostItsEndOrIsDamagedGivesAnEarlierStateWhole() throws IOException {
+        var states = history(SMALL, 3);
+        write(states);
+        var all = Files.readAllBytes(journal);
+        var found = new ArrayList<LocalState.Kept>();
+
+        for (int length = 0; length < all.length; length += 7) {
+            Files.write(journal, Arrays.copyOf(all, length));
+            var cut = afterRestart();
+            var damaged = all.clone();
+            damaged[length] ^= (byte) 0x80;
+            Files.write(journal, damaged);
+            assertThat(afterRestart()).isEqualTo(cut);
+            found.add(cut);
+        }
+
+        assertThat(found.stream().distinct()).containsExactlyElementsOf(states.subList(0, 3));
+    }
+
+    /** A crash may leave one, and so does a version that knows no journal. */
+    @Test
+    void theJournalOfAnotherFileIsNotRead() throws IOException {
+        var states = history(SMALL, 5);
+        write(states.subList(0, 3));
+        var left = Files.readAllBytes(journal);
+
+        new LocalState(file).write(states.getLast().picture(), states.getLast().statuses());
+        Files.write(journal, left);
+
+        assertThat(afterRestart()).isEqualTo(states.getLast());
+    }
+
+    @Test
+    void afterCompactionTheFileAloneHoldsAll() throws IOException {
+        var states = history(SMALL, 4);
+        write(states.subList(0, 4));
+
+        disk.compact();
+
+        assertThat(journal).doesNotExist();
+        assertThat(afterRestart()).isEqualTo(states.get(3));
+        write(states.subList(4, 5));
+        assertThat(afterRestart()).isEqualTo(states.getLast());
+    }
+
+    @Test
+    void aJournalDoesNotGrowWithoutEnd() throws IOException {
+        var states = history(SMALL, 1);
+        write(states.subList(0, 1));
+        for (int change = 1; change <= AgentLimits.JOURNAL_ENTRIES; change++) {
+            write(List.of(states.get(change % 2)));
+        }
+        assertThat(journal).exists();
+
+        write(states.subList(1, 2));
+
+        assertThat(journal).doesNotExist();
+        assertThat(afterRestart()).isEqualTo(states.getLast());
+    }
+
+    @Test
+    void thePoorerPictureOfAnOlderManagerIsKeptAsItIs() throws IOException {
+        var rich = history(SMALL, 0).getFirst();
+        var picture = rich.picture();
+        var poor = kept(new NodePicture(
+                picture.revision().next(), NODE, picture.tasks(), new TreeMap<>(), new TreeMap<>(), List.of()));
+
+        write(List.of(rich, poor));
+
+        assertThat(picture.transit()).isPresent();
+        assertThat(afterRestart()).isEqualTo(poor);
+    }
+
+    @Test
+    void noChangeIsLostAfterOneThatCouldNotBeWritten() throws IOException {
+        var states = history(SMALL, 3);
+        write(states.subList(0, 2));
+        Files.delete(journal);
+        Files.createDirectory(journal);
+        assertThatThrownBy(() -> write(states.subList(2, 3))).isInstanceOf(IOException.class);
+        Files.delete(journal);
+
+        write(states.subList(3, 4));
+
+        assertThat(afterRestart()).isEqualTo(states.getLast());
+    }
+
+    @Test
+    void thePrecedenceOfTheLastChangeHoldsAfterARestart() throws IOException {
+        var states = history(SMALL, 1);
+        write(states.subList(0, 1));
+        assertThat(disk.advance(10_000_000)).isTrue();
+        write(states.subList(1, 2));
+
+        var next = new LocalState(file);
+        assertThat(next.read(NODE)).isPresent();
+
+        assertThat(next.advance(9_999_999)).isFalse();
+    }
+}
