@@ -160,6 +160,9 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         if (firewall.isStale()) {
             throw new IOException(filterTrouble);
         }
+        if (tunnels.isStale()) {
+            throw new IOException(trouble);
+        }
     }
 
     private void serve(NodePicture cluster) {

@@ -153,7 +153,7 @@ public final class Firewall {
 
     /** Whether the kernel has not taken the rules that it was given last: connections may still go by older ones. */
     public synchronized boolean isStale() {
-        return stale;
+        return stale || parts.filter(own -> own.ipv6().isStale()).isPresent();
     }
 
     /** {@link #follow(NodeRules)} for networks that have IPv6 addresses. */

@@ -37,6 +37,10 @@ final class Ipv6Firewall {
         return stale;
     }
 
+    synchronized boolean isStale() {
+        return table.isStale();
+    }
+
     /** Datagrams know no beginning: who goes on sending would stay with a task that left long ago. */
     private static List<List<String>> stale(Ipv6Rules before, Ipv6Rules after) {
         var stale = new ArrayList<List<String>>();

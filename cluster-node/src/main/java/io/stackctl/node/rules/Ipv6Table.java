@@ -16,6 +16,7 @@ final class Ipv6Table {
     private final IntUnaryOperator start;
     private boolean patient = true;
     private boolean mayBeThere = true;
+    private boolean stale;
     private Ipv6Rules wanted = Ipv6Rules.NONE;
     private Optional<Ruleset> held = Optional.empty();
 
@@ -43,11 +44,18 @@ final class Ipv6Table {
         var changes = held.map(before -> next.since(before, start));
         mayBeThere = true;
         if (changes.isEmpty() || !(changes.get().isEmpty() || takes(changes.get()))) {
+            stale |= held.isPresent();
             held = Optional.empty();
             held = Optional.of(replace(next));
         } else {
             held = Optional.of(next);
         }
+        stale = false;
+    }
+
+    /** Whether the kernel has taken older rules, and refuses the newest. One that never took any leads nobody astray. */
+    boolean isStale() {
+        return stale;
     }
 
     /** False when the kernel does not hold what it was told: then the whole table is to be told anew. */
@@ -99,6 +107,7 @@ final class Ipv6Table {
             held = Optional.empty();
             remove(nft, table);
             mayBeThere = false;
+            stale = false;
         }
     }
 

@@ -26,6 +26,8 @@ final class TransitDevice {
     /** All of it is in the kernel, as long as {@link #told} is there. Most pictures bring the same. */
     private Optional<Transit> followed = Optional.empty();
 
+    private boolean stale;
+
     /** What the kernel was told of this node, and of the others. */
     private record Told(Ipv4Address own, int port, int prefix, ForwardingEntries entries, ReturnRoutes routes) {
         boolean isOf(Transit transit) {
@@ -92,6 +94,7 @@ final class TransitDevice {
             return;
         }
         followed = Optional.empty();
+        stale = false;
         if (told.filter(before -> before.isOf(transit)).isEmpty() && isOf(owner)) {
             told = Optional.empty();
             if (!fits(transit)) {
@@ -125,9 +128,16 @@ final class TransitDevice {
         for (var entry : transit.nodes().entrySet()) {
             others = entry.getKey().equals(transit.own()) ? others : others.with(entry.getKey(), entry.getValue());
         }
+        stale = true;
         told.get().entries().set(others);
         told.get().routes().set(others.keys().toList());
+        stale = false;
         followed = Optional.of(transit);
+    }
+
+    /** Whether it is there, and the kernel has not taken the ways to the other nodes. */
+    boolean isStale() {
+        return stale;
     }
 
     /** What comes from clients of other nodes is not on its way from where this node would answer them. */

@@ -40,16 +40,18 @@ public final class Tunnels implements NetworkJoiner {
     private Optional<HostProgram> fdb = Optional.empty();
     private final NodeId node;
     private final String address;
-    private boolean supported;
+    private final VxlanSupport vxlan = new VxlanSupport();
     /** As it was last, while an interface waits for its address. */
     private Optional<DataPath> path = Optional.empty();
 
-    private String obstacle = "";
     private final Map<NetworkId, ForwardingEntries> joined = new HashMap<>();
     private final Map<NetworkId, ForeignAddresses> foreign = new HashMap<>();
     private Optional<NodePicture> latest = Optional.empty();
     /** No manager has said yet whether {@link #latest} still holds. */
     private boolean kept;
+
+    /** A tunnel has not taken where the addresses of {@link #latest} are. */
+    private boolean stale;
 
     private Optional<TransitDevice> transit = Optional.empty();
     private final WireguardDevice wireguard;
@@ -74,31 +76,13 @@ public final class Tunnels implements NetworkJoiner {
     /** How this node takes part in networks over several nodes; empty when its kernel or programs do not let it. */
     public synchronized Optional<DataPath> describe() {
         find();
-        supported = supported || (ip.isPresent() && fdb.isPresent() && probe(ip.get()));
-        path = supported
+        path = ip.isPresent() && fdb.isPresent() && vxlan.isThere(ip.get())
                 ? Underlay.path(address)
                         .map(found -> found.withWireguardKey(
                                 wireguard.publicKey(ip.orElseThrow()).orElse("")))
                         .or(() -> path)
                 : Optional.empty();
         return path;
-    }
-
-    private boolean probe(HostProgram program) {
-        long number = ProcessHandle.current().pid();
-        var device = TunnelDevice.PREFIX + "probe" + number % 100_000;
-        try {
-            program.doAll(List.of(
-                    "link add " + device + " type vxlan id " + (1 + number) + " dstport 1", "link del " + device));
-            return true;
-        } catch (IOException cannot) {
-            var words = String.valueOf(cannot.getMessage());
-            if (!words.equals(obstacle)) {
-                LOG.warn("containers of this node do not reach those of other nodes: {}", words);
-                obstacle = words;
-            }
-            return false;
-        }
     }
 
     /** The engine has made the network's bridge, or may have made it anew. */
@@ -239,6 +223,7 @@ public final class Tunnels implements NetworkJoiner {
             joined.clear();
         }
         latest = Optional.of(picture);
+        stale = false;
         var troubles = new Troubles();
         for (var network : picture.networks().values()) {
             troubles.collect(() -> lead(network));
@@ -270,12 +255,21 @@ public final class Tunnels implements NetworkJoiner {
     private void followTransit(NodePicture picture) throws IOException {
         if (picture.transit().filter(TransitDevice::leadsAnywhere).isPresent() && ip.isPresent() && fdb.isPresent()) {
             transit = transit.or(() -> Optional.of(new TransitDevice(ip.get(), fdb.get())));
-            transit.get()
-                    .follow(
-                            picture.transit().get(),
-                            node.value(),
-                            () -> Math.max(Vxlan.LEAST_MTU, Underlay.mtu(address) - Vxlan.OVERHEAD));
+            try {
+                transit.get()
+                        .follow(
+                                picture.transit().get(),
+                                node.value(),
+                                () -> Math.max(Vxlan.LEAST_MTU, Underlay.mtu(address) - Vxlan.OVERHEAD));
+            } finally {
+                stale |= transit.get().isStale();
+            }
         }
+    }
+
+    /** Whether a tunnel still sends packets where an older picture said. One that cannot be made at all leads nobody astray. */
+    public synchronized boolean isStale() {
+        return stale;
     }
 
     private static List<String> ports(Optional<NodePicture> picture) {
@@ -340,7 +334,12 @@ public final class Tunnels implements NetworkJoiner {
         var next = foreign.getOrDefault(network, ForeignAddresses.NONE)
                 .next(picture.endpoints().getOrDefault(network, Table.empty()), here);
         foreign.put(network, next);
-        Optional.ofNullable(joined.get(network)).orElseThrow().set(next.besides(own(network, picture)));
+        try {
+            Optional.ofNullable(joined.get(network)).orElseThrow().set(next.besides(own(network, picture)));
+        } catch (IOException refused) {
+            stale = true;
+            throw refused;
+        }
     }
 
     private static List<Ipv4Address> own(NetworkId network, NodePicture picture) {

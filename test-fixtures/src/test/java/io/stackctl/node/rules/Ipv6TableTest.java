@@ -1,6 +1,7 @@
 package io.stackctl.node.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv6Address;
@@ -162,6 +163,29 @@ class Ipv6TableTest {
         table.hold(rules("fd00:5::2"));
         hosts.serve("h2", "world", 81, "::");
         assertThat(ask("client", "fd00:99::2", 81, 1)).containsExactly("world fd00:99::1");
+    }
+
+    @Test
+    void aTableIsStaleWhileTheKernelKeepsOlderRules() throws IOException {
+        var good = rules("fd00:5::2");
+        var refused = new Ipv6Rules(
+                good.bridges(),
+                Immutable.sorted(List.of(SHOP, BACK, INNER)),
+                List.of(),
+                Immutable.sorted(List.of(address("fd00:5::2"))),
+                Immutable.sorted(List.of("tcp . 80800")));
+        table.hold(Ipv6Rules.NONE);
+        assertThatThrownBy(() -> table.hold(refused)).isInstanceOf(IOException.class);
+        assertThat(table.isStale()).as("without any").isFalse();
+
+        table.hold(good);
+        for (int again = 0; again < 2; again++) {
+            assertThatThrownBy(() -> table.hold(refused)).isInstanceOf(IOException.class);
+            assertThat(table.isStale()).isTrue();
+        }
+
+        table.hold(good);
+        assertThat(table.isStale()).isFalse();
     }
 
     @Test

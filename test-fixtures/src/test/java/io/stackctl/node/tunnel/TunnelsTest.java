@@ -33,6 +33,26 @@ class TunnelsTest {
     }
 
     @Test
+    void aNodeDoesNotFollowWhatItsTunnelsRefuseButDoesWithoutOneThatCannotBeMade() {
+        var said = Commands.output(
+                "./own-network",
+                ProcessHandle.current().info().command().orElse("java"),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                NodeWithRefusedEntries.class.getName());
+
+        assertThat(said)
+                .containsSubsequence(
+                        "without its encrypted network: follows",
+                        "a container that the kernel refuses: does not follow",
+                        "without that container: follows",
+                        "a node that the kernel refuses: does not follow",
+                        "without that node: follows");
+    }
+
+    @Test
     void theWaysBackToOtherNodesAreRestoredWhicheverPartIsTaken() {
         var said = Commands.output(
                 "./own-network",
