@@ -85,8 +85,8 @@ public interface ContainerRuntime extends AutoCloseable {
     }
 
     /**
-     * The subnets of the engine's other networks, as far as the machine has no network card there: those of a Docker swarm. The engine gives none
-     * of them to a second network.
+     * The subnets of the engine's other networks, as far as the machine has no network card there: those of a Docker swarm. And of
+     * ours that it does not remove. The engine gives none of them to a second network.
      */
     default List<Subnet> hiddenSubnets() throws RuntimeFailure {
         return List.of();

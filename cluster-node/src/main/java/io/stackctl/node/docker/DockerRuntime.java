@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -162,7 +163,8 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public List<Subnet> hiddenSubnets() throws RuntimeFailure {
-        return HiddenNetworks.of(http).subnets();
+        return Stream.concat(HiddenNetworks.of(http).subnets().stream(), networks.stuckSubnets().stream())
+                .toList();
     }
 
     @Override

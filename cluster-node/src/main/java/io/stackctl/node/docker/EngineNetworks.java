@@ -4,6 +4,7 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.node.docker.ContainerOrder.Endpoint;
 import io.stackctl.node.docker.ContainerOrder.Networking;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.spec.Subnet;
 import io.stackctl.view.NetworkAssignment;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +26,9 @@ final class EngineNetworks {
     /** What engines say of a subnet that another network has, without naming it. */
     private static final String OVERLAP = "overlaps with other one on this address space";
 
+    /** And of a network that they do not remove. */
+    private static final String IN_USE = "has active endpoints";
+
     private final EngineHttp http;
     private final Owner owner;
 
@@ -33,6 +37,7 @@ final class EngineNetworks {
 
     private final Map<NetworkId, GatewayRank> ranks = new ConcurrentHashMap<>();
     private final Ipv6Obstacles ipv6;
+    private final StuckNetworks stuck = new StuckNetworks();
 
     EngineNetworks(EngineHttp http, Owner owner) {
         this(http, owner, new Ipv6Obstacles());
@@ -46,6 +51,7 @@ final class EngineNetworks {
 
     void ensure(NetworkAssignment wanted) throws RuntimeFailure {
         var network = ipv6.possible(wanted);
+        stuck.forget(network.id().value());
         var there = find(network.id().value());
         if (there.isPresent()) {
             var known = there.get();
@@ -57,6 +63,9 @@ final class EngineNetworks {
                 return;
             }
             clear(known, network);
+        }
+        if (stuck.overlap(network.subnet())) {
+            refuseStuck(network);
         }
         if (NetworkRequest.bridge(network)) {
             refuseUsed(network);
@@ -189,6 +198,33 @@ final class EngineNetworks {
         }
     }
 
+    /** The engine may have been restarted since it kept them. */
+    private void refuseStuck(NetworkAssignment network) throws RuntimeFailure {
+        for (var id : stuck.ids()) {
+            try {
+                remove(id);
+            } catch (RuntimeFailure failure) {
+                if (failure.kind() != Kind.CONFLICT) {
+                    throw failure;
+                }
+            }
+        }
+        if (stuck.overlap(network.subnet())) {
+            throw new RuntimeFailure(
+                    Kind.REFUSED,
+                    "the subnet " + network.subnet() + " of network "
+                            + network.spec().name()
+                            + " is that of an earlier network, which the Docker Engine of this machine does not remove"
+                            + " although no container is on it; restart the engine, or remove the network and make it"
+                            + " anew with another subnet");
+        }
+    }
+
+    /** Of networks that are nobody's any more, and that the engine keeps. */
+    List<Subnet> stuckSubnets() {
+        return stuck.subnets();
+    }
+
     private static void refuseUsed(NetworkAssignment network) throws RuntimeFailure {
         var own = Bridge.name(network.id());
         refuseUsed(network, network.subnet().toString(), MachineAddresses.userOf(network.subnet(), own));
@@ -217,12 +253,24 @@ final class EngineNetworks {
             names.remove(id);
             ranks.remove(new NetworkId(id));
             ipv6.forget(id);
+            stuck.forget(id);
         } catch (RuntimeFailure failure) {
             if (failure.kind() == Kind.NOT_FOUND) {
+                stuck.forget(id);
                 return;
+            }
+            if (failure.text().contains(IN_USE)) {
+                noteIfStuck(id);
             }
             // Engines tell of a network in use with the code of a forbidden request.
             throw failure.kind() == Kind.REFUSED ? new RuntimeFailure(Kind.CONFLICT, failure.text()) : failure;
+        }
+    }
+
+    private void noteIfStuck(String id) throws RuntimeFailure {
+        var there = find(id);
+        if (there.isPresent() && !isUsed(there.get())) {
+            stuck.note(id, HiddenNetworks.subnetsOf(there.get()).toList());
         }
     }
 
@@ -236,6 +284,7 @@ final class EngineNetworks {
             note(id, name);
             ids.add(id);
         }
+        stuck.keepOnly(ids);
         return ids;
     }
 

@@ -3,6 +3,7 @@ package io.stackctl.node.docker;
 import io.stackctl.spec.Subnet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The engine's networks that show on no network card of the machine, such as those of a Docker swarm. */
@@ -13,16 +14,17 @@ record HiddenNetworks(List<Hidden> networks) {
         return new HiddenNetworks(http.call(EngineCall.get("networks"))
                 .valueStream()
                 .filter(network -> !network.path("Driver").asString("").equals("bridge"))
-                .flatMap(network -> network.path("IPAM")
-                        .path("Config")
-                        .valueStream()
-                        .flatMap(part -> subnet(part).stream())
+                .flatMap(network -> subnetsOf(network)
                         .map(subnet -> new Hidden(network.path("Name").asString(""), subnet)))
                 .toList());
     }
 
-    private static Optional<Subnet> subnet(JsonNode part) {
-        return Subnet.parse(part.path("Subnet").asString(""));
+    /** {@code network}: in the engine's words. */
+    static Stream<Subnet> subnetsOf(JsonNode network) {
+        return network.path("IPAM")
+                .path("Config")
+                .valueStream()
+                .flatMap(part -> Subnet.parse(part.path("Subnet").asString("")).stream());
     }
 
     List<Subnet> subnets() {

@@ -94,6 +94,42 @@ class EngineNetworksTest {
     }
 
     @Test
+    void oneThatTheEngineKeepsWithoutAContainerHoldsItsSubnetUntilTheEngineIsRestarted() throws RuntimeFailure {
+        var first = network(Optional.empty());
+        var next = new NetworkAssignment(
+                new NetworkId("n2"), first.spec(), first.subnet(), first.gateway(), Optional.empty());
+        networks.ensure(first);
+        engine.miscount(true);
+
+        assertThatThrownBy(() -> networks.remove("n1")).hasMessageContaining("has active endpoints");
+        assertThat(networks.stuckSubnets()).containsExactly(first.subnet());
+        assertThatThrownBy(() -> networks.ensure(next))
+                .hasMessageContaining("the subnet 10.9.0.0/24 of network tools is that of an earlier network")
+                .hasMessageContaining("restart the engine");
+
+        engine.miscount(false);
+        networks.ensure(next);
+
+        assertThat(engine.names()).containsExactly("n2");
+        assertThat(networks.stuckSubnets()).isEmpty();
+    }
+
+    @Test
+    void oneThatIsUsedOrWantedAgainIsNotStuck() throws RuntimeFailure {
+        networks.ensure(network(Optional.empty()));
+        engine.miscount(true);
+        engine.run(VISITOR);
+        assertThatThrownBy(() -> networks.remove("n1")).hasMessageContaining("has active endpoints");
+        assertThat(networks.stuckSubnets()).isEmpty();
+
+        engine.removeContainers();
+        assertThatThrownBy(() -> networks.remove("n1")).hasMessageContaining("has active endpoints");
+        networks.ensure(network(Optional.empty()));
+
+        assertThat(networks.stuckSubnets()).isEmpty();
+    }
+
+    @Test
     void peopleAskForThemByTheClustersName() throws RuntimeFailure {
         networks.ensure(network(RANGE));
         networks.ensure(network(RANGE));

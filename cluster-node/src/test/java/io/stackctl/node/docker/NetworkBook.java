@@ -24,6 +24,7 @@ final class NetworkBook implements AutoCloseable {
     private final List<JsonNode> containers = new ArrayList<>();
     private int made;
     private boolean refusesIpv6;
+    private boolean miscounts;
 
     NetworkBook() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -55,6 +56,11 @@ final class NetworkBook implements AutoCloseable {
     /** From now on it makes no network for IPv6. */
     synchronized void refuseIpv6() {
         refusesIpv6 = true;
+    }
+
+    /** Whether it believes that every network has an endpoint, as real ones may until they are restarted. */
+    synchronized void miscount(boolean wrong) {
+        miscounts = wrong;
     }
 
     synchronized void make(ObjectNode network) {
@@ -106,6 +112,10 @@ final class NetworkBook implements AutoCloseable {
             }
             case "DELETE /networks/" -> {
                 var gone = find(last);
+                if (gone.isPresent() && miscounts) {
+                    say(exchange, 403, "{\"message\": \"error while removing network: it has active endpoints\"}");
+                    return;
+                }
                 gone.ifPresent(networks::remove);
                 say(exchange, gone.isPresent() ? 204 : 404, "");
             }
