@@ -182,7 +182,11 @@ final class ControlMeasurements {
                 figures.add(name + ", the first seconds", "1/s", write(cluster, writers, WRITING));
                 write(cluster, writers, WARMING_UP);
                 for (int round = 0; round < 3; round++) {
-                    figures.add(name, "1/s", write(cluster, writers, WRITING));
+                    var profile = new ProcessorProfile(
+                            cluster.managers().stream().map(IdleDaemons::pid).toList());
+                    double rate = write(cluster, writers, WRITING);
+                    profile.into(figures, name + ", for each 1,000", rate * WRITING.toSeconds() / 1000);
+                    figures.add(name, "1/s", rate);
                 }
             }
             processorTimes(cluster);

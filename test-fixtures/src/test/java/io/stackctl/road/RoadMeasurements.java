@@ -68,7 +68,11 @@ final class RoadMeasurements {
             for (int round = 0; round < (parts.contains("replicas") ? 4 : 0); round++) {
                 boolean counted = round > 0;
                 try (var loop = new PlainLoop(engine.host(), Files.createTempDirectory(root, "loop"))) {
+                    var profile = new ProcessorProfile(List.of());
                     var took = loop.start(REPLICAS, TestImages.IDLE);
+                    if (counted) {
+                        profile.into(figures, "50 replicas: plain loop");
+                    }
                     count(counted, "50 replicas: plain loop", took);
                 }
                 ours(engine, counted);
@@ -83,10 +87,14 @@ final class RoadMeasurements {
         try (var machine = Installation.founded(root, engine.host())) {
             machine.write("stack.yml", STACK);
             try (var starts = new Starts(engine.host(), REPLICAS)) {
+                var profile = new ProcessorProfile(List.of(machine.pid()));
                 long begin = System.nanoTime();
                 var deploy = machine.start("deploy", "--detach", "-c", "stack.yml", "demo");
                 require(machine.end(deploy));
                 count(counted, "50 replicas: stackctl deploy to the last start", starts.await(begin));
+                if (counted) {
+                    profile.into(figures, "50 replicas: stackctl deploy");
+                }
                 count(counted, "50 replicas: stackctl, first create to the last start", starts.sinceFirstCreate());
             }
             long begin = System.nanoTime();

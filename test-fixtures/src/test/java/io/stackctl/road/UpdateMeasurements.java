@@ -89,8 +89,10 @@ final class UpdateMeasurements {
         var rollout = "parallelism: 2, order: " + order;
         deploy(machine, "ten", ten(TestImages.IDLE, rollout), 0);
         for (int round = 0; round <= ROUNDS; round++) {
+            var profile = new ProcessorProfile(List.of(machine.pid()));
             var took = deploy(machine, "ten", ten(round % 2 == 0 ? TestImages.IDLE_2 : TestImages.IDLE, rollout), 0);
             if (round > 0) {
+                profile.into(figures, "10 replicas, 2 at a time, " + order + ": deploy");
                 figures.add("10 replicas, 2 at a time, " + order + ": deploy", took);
                 figures.add("10 replicas, 2 at a time, " + order + ": deploy without the monitor", took.minus(MONITOR));
             }
