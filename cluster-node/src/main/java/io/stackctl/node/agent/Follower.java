@@ -133,7 +133,7 @@ final class Follower implements AutoCloseable {
         try {
             disk.compact();
         } catch (IOException failure) {
-            // File and journal are as they were, and the next change tries again.
+            // Nothing is lost, and the next change tries again.
             LOG.warn("cannot write the node's tasks to disk anew: {}", failure.toString());
         }
     }
@@ -198,8 +198,9 @@ final class Follower implements AutoCloseable {
     /** When this returns, nothing is written to the disk any more. */
     @Override
     public void close() {
+        boolean ran = thread.isAlive();
         Threads.end(List.of(thread), Limits.CLOSE_WAIT);
-        if (!thread.isAlive()) {
+        if (ran && !thread.isAlive()) {
             compact();
         }
     }

@@ -18,6 +18,7 @@ import io.stackctl.wire.proto.TaskReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,8 +43,14 @@ public final class LocalState {
     /** Of the newest picture that the node followed. */
     private long precedence;
 
-    /** What file and journal hold together; empty until this object has written the file, and after a failure. */
-    private Optional<Kept> written = Optional.empty();
+    /** What was read or given last, whether or not the disk took it. */
+    private Optional<Kept> latest = Optional.empty();
+
+    /** File and journal hold {@link #latest}, and the journal takes further entries: not that of an earlier life, and not after a failure. */
+    private boolean appendable;
+
+    /** The file holds it without the journal. */
+    private boolean compact = true;
 
     public LocalState(Path file) {
         this.file = file;
@@ -68,10 +75,14 @@ public final class LocalState {
         try {
             var statuses = new TreeMap<TaskKey, Status>();
             var picture = apply(whole, node, Optional.empty(), statuses);
-            for (var change : changes.entriesFor(whole)) {
+            var entries = changes.entriesFor(whole);
+            for (var change : entries) {
                 picture = apply(change, node, Optional.of(picture), statuses);
             }
-            return Optional.of(new Kept(picture, statuses));
+            latest = Optional.of(new Kept(picture, Collections.unmodifiableSortedMap(statuses)));
+            appendable = false;
+            compact = entries.isEmpty();
+            return latest;
         } catch (DecodeException damaged) {
             throw new IOException(file + " is damaged: " + damaged.getMessage(), damaged);
         }
@@ -132,23 +143,25 @@ public final class LocalState {
     public synchronized void write(NodePicture picture, Map<TaskKey, Status> statuses) throws IOException {
         var next = new Kept(picture, new TreeMap<>(statuses));
         boolean room = journal.entries() < AgentLimits.JOURNAL_ENTRIES && journal.bytes() < AgentLimits.JOURNAL_BYTES;
-        var change = written.filter(_ -> room).flatMap(before -> change(before, next));
-        written = Optional.empty();
-        if (change.isPresent()) {
-            journal.append(change.get().toByteArray());
-        } else {
-            writeWhole(next);
+        var change = latest.filter(_ -> appendable && room).flatMap(before -> change(before, next));
+        latest = Optional.of(next);
+        compact = false;
+        if (change.isEmpty()) {
+            compact();
+            return;
         }
-        written = Optional.of(next);
+        appendable = false;
+        journal.append(change.get().toByteArray());
+        appendable = true;
     }
 
-    /** Has the file alone hold all that was written: versions that know no journal read it, and it is on the disk. */
+    /** Has the file alone hold all that was read or written: versions that know no journal read it, and it is on the disk. */
     public synchronized void compact() throws IOException {
-        if (written.isPresent() && journal.entries() > 0) {
-            var all = written.get();
-            written = Optional.empty();
-            writeWhole(all);
-            written = Optional.of(all);
+        if (!compact) {
+            appendable = false;
+            writeWhole(latest.orElseThrow());
+            appendable = true;
+            compact = true;
         }
     }
 

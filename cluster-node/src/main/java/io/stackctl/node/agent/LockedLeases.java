@@ -83,7 +83,6 @@ public final class LockedLeases implements AutoCloseable {
         statuses.put(task, Statuses.leaseOver(before, Optional.empty(), now));
         try {
             disk.write(kept.picture(), statuses);
-            disk.compact();
         } catch (IOException failure) {
             LOG.warn("cannot keep on disk that task {} was stopped: {}", task.task(), failure.toString());
         }
@@ -99,8 +98,19 @@ public final class LockedLeases implements AutoCloseable {
     @Override
     public void close() {
         synchronized (this) {
+            if (!closed) {
+                compact();
+            }
             closed = true;
         }
         keeper.close();
+    }
+
+    private void compact() {
+        try {
+            disk.compact();
+        } catch (IOException failure) {
+            LOG.warn("cannot write the node's tasks to disk anew: {}", failure.toString());
+        }
     }
 }

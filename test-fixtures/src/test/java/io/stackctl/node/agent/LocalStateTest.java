@@ -144,6 +144,35 @@ class LocalStateTest {
     }
 
     @Test
+    void aCompactionThatFailedIsDoneByTheNext() throws IOException {
+        var states = history(SMALL, 1);
+        write(states);
+        var obstacle = Files.createDirectories(file.resolveSibling("assignment.new/full"));
+        assertThatThrownBy(disk::compact).isInstanceOf(IOException.class);
+        assertThat(afterRestart()).isEqualTo(states.getLast());
+        Files.delete(obstacle);
+
+        disk.compact();
+
+        assertThat(journal).doesNotExist();
+        assertThat(afterRestart()).isEqualTo(states.getLast());
+    }
+
+    @Test
+    void theJournalOfAnEarlierLifeIsCompactedToo() throws IOException {
+        var states = history(SMALL, 2);
+        write(states);
+        var next = new LocalState(file);
+        assertThat(next.read(NODE)).isPresent();
+        assertThat(journal).exists();
+
+        next.compact();
+
+        assertThat(journal).doesNotExist();
+        assertThat(afterRestart()).isEqualTo(states.getLast());
+    }
+
+    @Test
     void aJournalDoesNotGrowWithoutEnd() throws IOException {
         var states = history(SMALL, 1);
         write(states.subList(0, 1));
