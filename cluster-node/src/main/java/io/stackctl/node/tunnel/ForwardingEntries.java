@@ -55,9 +55,11 @@ final class ForwardingEntries {
         var forgotten = new ArrayList<String>();
         var forwards = new ArrayList<String>();
         var neighbours = new ArrayList<String>();
+        var touched = new ArrayList<Ipv4Address>();
         known.forEachChange(
                 wanted,
                 (address, node) -> {
+                    touched.add(address);
                     forwards.add("fdb replace %s dev %s dst %s%s self permanent"
                             .formatted(HardwareAddress.of(address), device, node, way));
                     if (bridged) {
@@ -67,6 +69,7 @@ final class ForwardingEntries {
                     addresses(address).forEach(one -> neighbours.add(neighbour(one, address)));
                 },
                 address -> {
+                    touched.add(address);
                     forgotten.add("fdb del %s dev %s self".formatted(HardwareAddress.of(address), device));
                     if (bridged) {
                         forgotten.add("fdb del %s dev %s master".formatted(HardwareAddress.of(address), device));
@@ -78,15 +81,28 @@ final class ForwardingEntries {
                     });
                 });
         if (!forgotten.isEmpty() || !forwards.isEmpty()) {
-            var resolved = new FutureTask<>(() -> {
-                ip.doAll(neighbours);
-                return true;
-            });
-            Thread.ofVirtual().name("neighbours").start(resolved);
-            fdb.doAll(forgotten, forwards);
-            await(resolved);
+            try {
+                tell(forgotten, forwards, neighbours);
+            } catch (IOException refused) {
+                // The kernel may have taken any part of it, so each is told again or removed, whatever is wanted next.
+                touched.forEach(address -> known = known.with(address, ""));
+                throw refused;
+            }
         }
         known = wanted;
+    }
+
+    private void tell(List<String> forgotten, List<String> forwards, List<String> neighbours) throws IOException {
+        var resolved = new FutureTask<>(() -> {
+            ip.doAll(neighbours);
+            return true;
+        });
+        Thread.ofVirtual().name("neighbours").start(resolved);
+        try {
+            fdb.doAll(forgotten, forwards);
+        } finally {
+            await(resolved);
+        }
     }
 
     /** All that a container has on the network, by its IPv4 address. */

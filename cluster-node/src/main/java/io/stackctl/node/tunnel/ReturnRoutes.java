@@ -72,6 +72,11 @@ public final class ReturnRoutes {
         told.addAll(wanted);
     }
 
+    /** Whether the kernel has taken any. */
+    boolean wereTaken() {
+        return !told.isEmpty();
+    }
+
     /** Whether the kernel still has all that it was told. */
     boolean areThere() throws IOException {
         if (told.isEmpty()) {

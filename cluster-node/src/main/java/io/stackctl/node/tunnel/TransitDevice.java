@@ -130,6 +130,8 @@ final class TransitDevice {
         }
         stale = true;
         told.get().entries().set(others);
+        // A kernel without routing rules refuses them from the first on, and its networks work.
+        stale = told.get().routes().wereTaken();
         told.get().routes().set(others.keys().toList());
         stale = false;
         followed = Optional.of(transit);

@@ -63,6 +63,9 @@ final class NodeWithRefusedEntries {
         follow("without its encrypted network", network, picture);
         follow("a container that the kernel refuses", network, with(picture, REFUSED, TwoNodes.underlay(3)));
         follow("without that container", network, picture);
+        var neighbours = HostProgram.find("ip").orElseThrow().list("neigh", "show", "nud", "permanent");
+        System.out.println(
+                "its neighbour entry is " + (neighbours.contains(TwoNodes.container(3) + " ") ? "left" : "gone"));
         follow("a node that the kernel refuses", network, with(picture, TwoNodes.underlay(2), REFUSED));
         follow("without that node", network, picture);
         System.exit(0);

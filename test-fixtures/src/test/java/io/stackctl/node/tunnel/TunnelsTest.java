@@ -48,6 +48,7 @@ class TunnelsTest {
                         "without its encrypted network: follows",
                         "a container that the kernel refuses: does not follow",
                         "without that container: follows",
+                        "its neighbour entry is gone",
                         "a node that the kernel refuses: does not follow",
                         "without that node: follows");
     }
