@@ -181,7 +181,7 @@ final class EngineNetworks {
      */
     private void clear(JsonNode there, NetworkAssignment network) throws RuntimeFailure {
         try {
-            remove(network.id().value());
+            delete(network.id().value());
         } catch (RuntimeFailure failure) {
             var other = there.path("Labels").path(Labels.NODE).asString("");
             if (failure.kind() != Kind.CONFLICT
@@ -247,7 +247,19 @@ final class EngineNetworks {
         }
     }
 
+    /** One that is not wanted any more. */
     void remove(String id) throws RuntimeFailure {
+        try {
+            delete(id);
+        } catch (RuntimeFailure failure) {
+            if (failure.text().contains(IN_USE)) {
+                noteIfStuck(id);
+            }
+            throw failure;
+        }
+    }
+
+    private void delete(String id) throws RuntimeFailure {
         try {
             http.call(EngineCall.delete("networks", names.getOrDefault(id, id)));
             names.remove(id);
@@ -258,9 +270,6 @@ final class EngineNetworks {
             if (failure.kind() == Kind.NOT_FOUND) {
                 stuck.forget(id);
                 return;
-            }
-            if (failure.text().contains(IN_USE)) {
-                noteIfStuck(id);
             }
             // Engines tell of a network in use with the code of a forbidden request.
             throw failure.kind() == Kind.REFUSED ? new RuntimeFailure(Kind.CONFLICT, failure.text()) : failure;

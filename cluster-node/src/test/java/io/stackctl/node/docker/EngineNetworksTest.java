@@ -124,6 +124,7 @@ class EngineNetworksTest {
 
         engine.removeContainers();
         assertThatThrownBy(() -> networks.remove("n1")).hasMessageContaining("has active endpoints");
+        assertThat(networks.stuckSubnets()).hasSize(1);
         networks.ensure(network(Optional.empty()));
 
         assertThat(networks.stuckSubnets()).isEmpty();
