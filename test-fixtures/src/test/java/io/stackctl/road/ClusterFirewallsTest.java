@@ -46,4 +46,24 @@ class ClusterFirewallsTest {
         run(ufw, "ufw reload");
         ways.await(cluster.member(1));
     }
+
+    /** The engine starts after it, as at a boot, and puts its bridges into a zone of its own. */
+    @Test
+    void behindFirewalld() throws IOException {
+        var firewalld = PackageLayer.with("firewalld", "dbus");
+        run(firewalld, """
+                for port in 2377/tcp 4789/udp 8080/tcp; do firewall-offline-cmd --add-port=$port; done
+                mkdir -p /run/dbus
+                dbus-daemon --system --fork </dev/null >/dev/null 2>&1
+                firewalld --nofork </dev/null >/dev/null 2>&1 &
+                timeout 60 sh -c 'until firewall-cmd --state; do sleep 0.2; done'
+                """);
+        guarded.host().engine().kill();
+        guarded.host().engine().start();
+        guarded.host().engine().awaitAnswer();
+        run(firewalld, "firewall-cmd --zone=docker --list-interfaces | grep -q br-");
+        ways.await(cluster.member(1));
+        run(firewalld, "firewall-cmd --reload");
+        ways.await(cluster.member(1));
+    }
 }

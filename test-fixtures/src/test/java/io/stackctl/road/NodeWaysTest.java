@@ -63,6 +63,31 @@ class NodeWaysTest {
                 .contains("com.docker.network.driver.mtu: \"1350\"");
     }
 
+    /** A kernel drops TCP segments whose checksums are wrong. The lab's cards write none, so a rule drops them. */
+    @Test
+    void tcpThatIsLostInTheTunnelWhileDatagramsPassIsToldOfTheMachinesCard() {
+        var host = cluster.member(5).host();
+        var nft = Commands.path("nft", "nftables");
+        host.run(nft + """
+                 -f - <<END
+                table ip card {
+                  chain lost {
+                    type filter hook prerouting priority -400; iifname "vx-transit" meta l4proto tcp drop
+                  }
+                }
+                END
+                """);
+        try {
+            Await.until("all ways of it are named", LabCluster.LIMIT, () -> {
+                var found = doctor();
+                return found.contains("datagrams pass between host5 and host1, host2, host3, host4, and TCP does not")
+                        && found.contains("try on host5: ethtool -K DEVICE tx-checksum-ip-generic off");
+            });
+        } finally {
+            host.run(nft + " delete table ip card");
+        }
+    }
+
     /** Programs that keep a machine's network as their own files say do that to interfaces of others. */
     @Test
     void whatLeadsToOtherMachinesComesBackWhenSomethingTakesItAway() {
