@@ -58,7 +58,8 @@
     <stackctl.test.reports>surefire-reports</stackctl.test.reports>
     <!-- 4 has the optimizing compiler, which `verify` asks for where it pays. -->
     <stackctl.test.tier>1</stackctl.test.tier>
-    <stackctl.test.argLine>-Dcom.google.protobuf.use_unsafe_pre22_gencode --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=${stackctl.test.tier} -Dorg.slf4j.simpleLogger.defaultLogLevel=warn</stackctl.test.argLine>
+    <!-- Huge pages save virtual machines much of their page faults; only Linux knows the option. -->
+    <stackctl.test.argLine>-Dcom.google.protobuf.use_unsafe_pre22_gencode --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=${stackctl.test.tier} -Dorg.slf4j.simpleLogger.defaultLogLevel=warn</stackctl.test.argLine>
     <!-- How the heap of the tests begins; `verify` sets it for those of the store. -->
     <stackctl.test.heap/>
     <!-- So many seconds may one process of tests take; `verify` gives those of the cluster more. -->
