@@ -59,6 +59,8 @@ final class SecretTask {
         command.addAll(List.of("--restart-condition", "none", "--log-driver", "none"));
         // It waits for somebody to type at a terminal that nobody has.
         command.addAll(List.of("--tty", "--entrypoint", "cat"));
+        // As a container's first process it ignores SIGTERM, and the secrets would stay for its whole grace.
+        command.addAll(List.of("--stop-signal", "SIGKILL"));
         ids.forEach((secret, id) -> command.addAll(List.of("--secret", "source=" + secret + ",target=" + id)));
         command.add(image);
         try {
