@@ -161,6 +161,7 @@ class SwarmImportTest {
         canary.assertAbsentFrom(folder.resolve("out"));
         canary.assertAbsentFrom(machine.data());
         canary.assertAbsentFrom(machine.daemonLog());
+        Await.until("the old swarm has removed the task that read the secrets", LIMIT, this::readerIsGone);
         canary.assertAbsentFrom(engine.dataRoot());
         canary.assertAbsentFromProcesses();
         assertThat(swarm.docker("service", "ls", "--format", "{{.Name}}")).doesNotContain("stackctl-import");
@@ -173,6 +174,15 @@ class SwarmImportTest {
         assertThat(back.code()).as(back.all()).isZero();
         assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
         Await.until("the old one answers again", LIMIT, () -> get(port).isPresent());
+    }
+
+    private boolean readerIsGone() {
+        return engine.client()
+                .listContainersCmd()
+                .withShowAll(true)
+                .withNameFilter(List.of("stackctl-import"))
+                .exec()
+                .isEmpty();
     }
 
     private boolean oldStarted(String service) {
