@@ -34,7 +34,7 @@ class ClusterFirewallsTest {
     }
 
     private void run(PackageLayer packages, String lines) throws IOException {
-        var folder = Files.createDirectories(guarded.host().folder().resolve("packages"));
+        var folder = Files.createDirectories(guarded.host().folder().resolve(packages.name()));
         guarded.host().run(packages.within(folder, lines));
     }
 
