@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,11 +48,15 @@ class NodeWaysTest {
 
         cluster.lab().fabric().closeUdp(cluster.member(4).host(), ClusterSettings.DATA_PATH_PORT);
 
+        // An earlier test may have given a machine another address.
+        var others = IntStream.of(1, 2, 3, 5)
+                .mapToObj(number -> cluster.member(number).host().address())
+                .collect(Collectors.joining(", "));
         // One look may miss a machine that is slow to answer.
         Await.until("all ways to it are named", LabCluster.LIMIT, () -> {
             var found = doctor();
             return found.contains("what host1, host2, host3, host5 send to UDP port 4789 of host4 does not arrive")
-                    && found.contains("open it on host4 for 192.168.99.1, 192.168.99.2, 192.168.99.3, 192.168.99.5");
+                    && found.contains("open it on host4 for " + others);
         });
     }
 
