@@ -144,6 +144,10 @@ public final class Firewall {
         own.bridges().follow(rules.bridges());
         if (before.isPresent()) {
             own.connections().forget(StaleConnections.between(before.get(), rules));
+            var proxied = StaleConnections.leftWithProxy(before.get(), rules, new AskedAddresses(rules.bridges()));
+            if (!proxied.isEmpty()) {
+                forgetSoon(proxied);
+            }
         }
         if (made) {
             forgetSoon(StaleConnections.askedBefore(rules));

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /*
@@ -35,6 +36,32 @@ final class StaleConnections {
                 ports(before, PortRules::transit, PortRules::passed),
                 ports(after, PortRules::transit, PortRules::passed));
         return List.copyOf(stale.found);
+    }
+
+    /**
+     * Datagrams that came to the daemon's socket, at ports that the table leads to tasks from now on. Who sends from the same port again would
+     * stay there, and be refused while the daemon is away.
+     *
+     * @param own addresses of the machine; asked for only where a port has changed hands
+     */
+    static List<List<String>> leftWithProxy(NodeRules before, NodeRules after, Supplier<List<Ipv4Address>> own) {
+        var ledBefore = ports(before, PortRules::number, PortRules::asked);
+        return after.ports().stream()
+                .filter(port -> port.protocol().equals("udp") && !port.asked().isEmpty())
+                .filter(port -> ledBefore.getOrDefault(port.number(), List.of()).isEmpty())
+                .flatMap(port -> port.host().map(List::of).orElseGet(own).stream()
+                        .map(Ipv4Address::toString)
+                        .map(address -> List.of(
+                                "-D",
+                                "-p",
+                                "udp",
+                                "--orig-dst",
+                                address,
+                                "--orig-port-dst",
+                                Integer.toString(port.number()),
+                                "--reply-src",
+                                address)))
+                .toList();
     }
 
     /**

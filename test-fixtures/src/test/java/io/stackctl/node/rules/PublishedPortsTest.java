@@ -112,6 +112,39 @@ class PublishedPortsTest {
         assertThatAllServeAndSeeTheClient();
     }
 
+    /** Else they would be refused as soon as the daemon is away, whose socket it is. */
+    @Test
+    void datagramsThatWentToTheProxyGoToATaskOnceTheTableLeadsThere() throws IOException {
+        var byProxy = withUdpPort(List.of());
+        var byTable = withUdpPort(List.of(new Target(transit(2), 2000)));
+        var connections = new ConnectionTable(hosts.program("h3", "conntrack", "conntrack"));
+        firewalls.get(2).hold(byProxy);
+        hosts.serve("h3", "proxy", 8079, "");
+        try (var client = hosts.talk("h9", "udp", "192.0.2.3", 8079)) {
+            assertThat(client.say()).startsWith("proxy");
+            firewalls.get(2).hold(byTable);
+            assertThat(client.say()).as("the kernel remembers").startsWith("proxy");
+
+            connections.forget(StaleConnections.leftWithProxy(byProxy, byTable, () -> List.of(address("192.0.2.3"))));
+
+            assertThat(client.say()).startsWith("three");
+        }
+        assertThat(StaleConnections.leftWithProxy(byTable, byTable, () -> List.of(address("192.0.2.3"))))
+                .isEmpty();
+    }
+
+    /** The third host's rules with one port. */
+    private static NodeRules withUdpPort(List<Target> asked) {
+        var usual = rules(3);
+        return new NodeRules(
+                usual.ways(),
+                usual.guests(),
+                usual.bridges(),
+                0,
+                List.of(new PortRules("udp", Optional.empty(), 8079, true, asked, 2001, List.of())),
+                usual.tasks());
+    }
+
     private static void assertThatAllServeAndSeeTheClient() {
         for (int host = 1; host <= HOSTS; host++) {
             for (var protocol : List.of("tcp", "udp")) {
