@@ -124,17 +124,8 @@ final class Follower implements AutoCloseable {
         if (!atMost.equals(IDLE)) {
             news.await(atMost);
         } else if (!news.await(AgentLimits.KEEP_WHOLE_AFTER)) {
-            compact();
+            disk.tryToCompact();
             news.await(IDLE);
-        }
-    }
-
-    private void compact() {
-        try {
-            disk.compact();
-        } catch (IOException failure) {
-            // Nothing is lost, and the next change tries again.
-            LOG.warn("cannot write the node's tasks to disk anew: {}", failure.toString());
         }
     }
 
@@ -201,7 +192,7 @@ final class Follower implements AutoCloseable {
         boolean ran = thread.isAlive();
         Threads.end(List.of(thread), Limits.CLOSE_WAIT);
         if (ran && !thread.isAlive()) {
-            compact();
+            disk.tryToCompact();
         }
     }
 }

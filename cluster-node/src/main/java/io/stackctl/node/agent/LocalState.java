@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /*
  * A node confirms a revision only when it is kept, so writing stands between a task and its first request. All of a picture grows with the
@@ -35,6 +37,8 @@ import java.util.TreeMap;
  * it, and so it is for the daemon's user alone.
  */
 public final class LocalState {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalState.class);
+
     /** Of the file, and of each entry of its journal. */
     private static final int FORMAT = 1;
 
@@ -137,8 +141,8 @@ public final class LocalState {
     }
 
     /**
-     * Replaces what was kept. A daemon that is killed after that finds the new; a machine that lost its power may find what was kept some seconds
-     * before, whole. Managers tell the node the rest when it is back.
+     * Replaces what was kept. A daemon that is killed after that finds the new; a machine that lost its power may find what was kept up to half
+     * a minute before, whole. Managers tell the node the rest when it is back.
      */
     public synchronized void write(NodePicture picture, Map<TaskKey, Status> statuses) throws IOException {
         var next = new Kept(picture, new TreeMap<>(statuses));
@@ -162,6 +166,15 @@ public final class LocalState {
             writeWhole(latest.orElseThrow());
             appendable = true;
             compact = true;
+        }
+    }
+
+    /** For who can do nothing about a failure: nothing is lost by it, and the next change tries again. */
+    void tryToCompact() {
+        try {
+            compact();
+        } catch (IOException failure) {
+            LOG.warn("cannot write the node's tasks to disk anew: {}", failure.toString());
         }
     }
 

@@ -99,18 +99,10 @@ public final class LockedLeases implements AutoCloseable {
     public void close() {
         synchronized (this) {
             if (!closed) {
-                compact();
+                disk.tryToCompact();
             }
             closed = true;
         }
         keeper.close();
-    }
-
-    private void compact() {
-        try {
-            disk.compact();
-        } catch (IOException failure) {
-            LOG.warn("cannot write the node's tasks to disk anew: {}", failure.toString());
-        }
     }
 }
