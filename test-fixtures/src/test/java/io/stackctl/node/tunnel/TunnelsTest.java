@@ -3,23 +3,30 @@ package io.stackctl.node.tunnel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.engine.Commands;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("e2e")
 class TunnelsTest {
+    /** What that program prints. */
+    private static List<String> inOwnNetwork(Class<?> program, String... arguments) {
+        var command = new ArrayList<>(List.of(
+                "./own-network",
+                ProcessHandle.current().info().command().orElse("java"),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                program.getName()));
+        command.addAll(List.of(arguments));
+        return Commands.output(command.toArray(String[]::new));
+    }
+
     @Test
     void anEncryptedNetworkThatCannotBeHadKeepsNoOtherFromBeingFollowed() {
-        var said = String.join(
-                "\n",
-                Commands.output(
-                        "./own-network",
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        NodeWithTrouble.class.getName()));
+        var said = String.join("\n", inOwnNetwork(NodeWithTrouble.class));
 
         assertThat(said)
                 .as("an address that was kept is not taken before a manager confirms it")
@@ -34,14 +41,7 @@ class TunnelsTest {
 
     @Test
     void aNodeDoesNotFollowWhatItsTunnelsRefuseButDoesWithoutOneThatCannotBeMade() {
-        var said = Commands.output(
-                "./own-network",
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                NodeWithRefusedEntries.class.getName());
+        var said = inOwnNetwork(NodeWithRefusedEntries.class);
 
         assertThat(said)
                 .containsSubsequence(
@@ -55,14 +55,8 @@ class TunnelsTest {
 
     @Test
     void theWaysBackToOtherNodesAreRestoredWhicheverPartIsTaken() {
-        var said = Commands.output(
-                "./own-network",
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                NodeLosingRoutes.class.getName(),
+        var said = inOwnNetwork(
+                NodeLosingRoutes.class,
                 "rule del pref 4153",
                 "rule del pref 4154",
                 "rule del pref 4155",
