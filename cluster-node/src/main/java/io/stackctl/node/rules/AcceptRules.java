@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 final class AcceptRules {
     private static final Logger LOG = LoggerFactory.getLogger(AcceptRules.class);
     private static final String FORWARDED = "DOCKER-USER";
+    private static final String ISOLATION = "DOCKER-ISOLATION-STAGE-1";
     private static final String INPUT = "INPUT";
     private static final String FORWARD = "FORWARD";
 
@@ -102,10 +103,28 @@ final class AcceptRules {
                     listed.map(all -> all.contains("-N " + FORWARDED + "\n")).orElse(true);
             boolean there = chains.rules(FORWARDED).contains(LISTED) || (room && hold(variant, FORWARDED));
             var first = listed.isPresent() ? first(listed.get()) : first(variant);
+            if (there && first.equals(Optional.of(ISOLATION)) && putFirst(variant)) {
+                first = Optional.of(FORWARDED);
+            }
             forwarded |= there && first.filter(FORWARDED::equals).isPresent();
             dropped |= first.isPresent() && !first.get().equals(FORWARDED);
         }
         return forwarded && !dropped;
+    }
+
+    /**
+     * An engine that is restarted with live-restore leaves the operator's chain behind the one that keeps its networks apart, until it next
+     * makes a network. This does what the engine does then; in one step, so that no packet passes without the operator's rules.
+     */
+    private static boolean putFirst(HostProgram iptables) {
+        var moved = "*filter\n-D %1$s -j %2$s\n-I %1$s -j %2$s\nCOMMIT\n".formatted(FORWARD, FORWARDED);
+        try {
+            var _ = iptables.beside("-restore").run(moved, "--noflush", "--wait=5");
+            LOG.info("the engine had left {} behind its own rules in {}: it is first again", FORWARDED, FORWARD);
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
     }
 
     /** Empty where the table has rules that this program cannot show; single chains may still be asked. */

@@ -47,6 +47,13 @@ public final class HostProgram {
                 .map(program -> of(List.of(program.toString())));
     }
 
+    /** The program beside this one whose name goes on with that, such as {@code iptables-restore}. */
+    public HostProgram beside(String ending) {
+        var words = new ArrayList<>(start);
+        words.set(words.size() - 1, start.getLast() + ending);
+        return of(words);
+    }
+
     /** Each line is a command of {@code ip} or {@code bridge}. One that fails changes nothing for the others, and is told. */
     public void doAll(List<String> lines) throws IOException {
         doAll(List.of(), lines);

@@ -15,6 +15,25 @@ class InputRuleTest {
         return new FilterChains(hosts.read("h1", "iptables -S")).rules("INPUT");
     }
 
+    /** As engines leave their chains after a restart with live-restore: the operator's rules and ours would not count for what the first drops. */
+    @Test
+    void theOperatorsChainGoesBeforeTheEnginesAgain() {
+        try (var hosts = WiredHosts.of("host 1\n")) {
+            hosts.run("h1", """
+                    for chain in DOCKER-ISOLATION-STAGE-1 DOCKER-USER own; do iptables -N $chain; iptables -A FORWARD -j $chain; done
+                    iptables -A DOCKER-USER -s 192.0.2.9 -j DROP
+                    """);
+
+            assertThat(new AcceptRules(List.of(hosts.program("h1", "iptables", "iptables"))).hold())
+                    .isTrue();
+
+            var chains = new FilterChains(hosts.read("h1", "iptables -S"));
+            assertThat(chains.rules("FORWARD"))
+                    .containsExactly("-j DOCKER-USER", "-j DOCKER-ISOLATION-STAGE-1", "-j own");
+            assertThat(chains.rules("DOCKER-USER")).containsExactly(OURS, "-s 192.0.2.9/32 -j DROP");
+        }
+    }
+
     @Test
     void itStaysBehindBansAndGetsBeforeWhatRefusesEverybody() {
         try (var hosts = WiredHosts.of("host 1\n")) {
