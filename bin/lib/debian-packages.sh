@@ -69,7 +69,6 @@ packages_of_engine() {
 missing_of_network() {
   has_program ip || echo iproute2
   has_program nft || echo nftables
-  has_program conntrack || echo conntrack
 }
 
 # install_for_engines WHY: what tests and benchmarks with engines of their own call beyond a minimal system; `Commands.path` in them names
@@ -79,6 +78,7 @@ install_for_engines() {
   has_program dockerd && has_program iptables || needed=$(packages_of_engine)
   needed="$needed $(missing_of_network)"
   command -v busybox >/dev/null 2>&1 && busybox --list 2>/dev/null | grep -qx httpd || needed="$needed busybox-static"
+  has_program conntrack || needed="$needed conntrack"
   has_program docker-registry || needed="$needed docker-registry"
   has_program gcc && [ -e /usr/include/stdio.h ] || needed="$needed gcc libc6-dev"
   [ -z "$(echo $needed)" ] || install_packages "$1" $needed

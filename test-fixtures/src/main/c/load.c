@@ -5,7 +5,8 @@
  *
  *   load serve PORT                   answers with 2 bytes; after SIGTERM it closes each connection with its next answer, then ends
  *   load ask HOST PORT FOLDER KIND... begins when FOLDER has a file `begin`, ends with a file `stop`, writes `counts`, then `ended`;
- *                                     while there is a file `pause` it has no connections, and says so with `resting=1`
+ *                                     while there is a file `pause` it has no connections, and says so with `resting=1`;
+ *                                     a number in `begin` is that of the threads of each kind
  *
  * The kinds of requests: new (a connection each), kept (many on one connection), datagram (a socket each), flow (all from one socket).
  */
@@ -27,6 +28,7 @@
 
 enum {
   THREADS_OF_A_KIND = 2,
+  MOST_THREADS_OF_A_KIND = 16,
   PAUSE_MS = 40,
   /* A kept connection is left after so many requests, so that they are spread over all servers again. */
   REQUESTS_OF_CONNECTION = 100,
@@ -338,6 +340,14 @@ static void await_server(struct kind *kind) {
   }
 }
 
+static int threads_of_a_kind(void) {
+  int wanted = 0;
+  FILE *file = fopen("begin", "r");
+  if (file && fscanf(file, "%d", &wanted) != 1) wanted = 0;
+  if (file) fclose(file);
+  return wanted > 0 && wanted <= MOST_THREADS_OF_A_KIND ? wanted : THREADS_OF_A_KIND;
+}
+
 int main(int count, char **words) {
   if (count == 3 && !strcmp(words[1], "serve")) return serve(atoi(words[2]));
   if (count < 6 || strcmp(words[1], "ask") || count - 5 > (int)(sizeof kinds / sizeof *kinds)) {
@@ -349,10 +359,11 @@ int main(int count, char **words) {
   port = words[3];
   if (chdir(words[4])) die(words[4]);
   for (int i = 5; i < count; i++) await_server(kind_named(words[i]));
-  pthread_t threads[THREADS_OF_A_KIND * (sizeof kinds / sizeof *kinds)];
+  int of_a_kind = threads_of_a_kind();
+  pthread_t threads[MOST_THREADS_OF_A_KIND * (sizeof kinds / sizeof *kinds)];
   int started = 0;
   for (int i = 5; i < count; i++)
-    for (int j = 0; j < THREADS_OF_A_KIND; j++)
+    for (int j = 0; j < of_a_kind; j++)
       if (pthread_create(&threads[started++], NULL, ask, kind_named(words[i]))) die("pthread_create");
   while (!exists("stop")) {
     pause_ms(200);

@@ -27,6 +27,12 @@ final class ClusterLoad implements AutoCloseable {
 
     /** Deploys it, and begins to ask. {@code asked}: by their ports; {@code asking}: have a container that asks. */
     ClusterLoad(LabCluster cluster, int replicas, List<Member> asked, List<Member> asking) throws IOException {
+        this(cluster, replicas, asked, asking, Load.THREADS);
+    }
+
+    /** {@code threads}: that ask by each way, of each kind. */
+    ClusterLoad(LabCluster cluster, int replicas, List<Member> asked, List<Member> asking, int threads)
+            throws IOException {
         this.cluster = cluster;
         var root = Files.createDirectories(
                 cluster.lab().hosts().getFirst().folder().resolve("loads"));
@@ -40,7 +46,7 @@ final class ClusterLoad implements AutoCloseable {
                     Load.outside(cluster.lab().fabric(), root, member.host().address(), PORT, Load.ALL));
         }
         for (var load : all().values()) {
-            load.begin();
+            load.begin(threads);
         }
     }
 

@@ -39,8 +39,16 @@ class ClusterLoadTest {
 
     /** Asked are two managers and a worker; the containers that ask are on the workers, for they end with a drain. */
     private ClusterLoad begin() throws IOException {
+        return begin(Load.THREADS);
+    }
+
+    private ClusterLoad begin(int threads) throws IOException {
         return new ClusterLoad(
-                cluster, REPLICAS, List.of(cluster.member(1), cluster.member(2), cluster.member(5)), cluster.workers());
+                cluster,
+                REPLICAS,
+                List.of(cluster.member(1), cluster.member(2), cluster.member(5)),
+                cluster.workers(),
+                threads);
     }
 
     private static void assertNothingFailed(ClusterLoad load) throws IOException {
@@ -75,6 +83,24 @@ class ClusterLoadTest {
             // It is away for longer than its supervisor would let it: the others change what its machine leads to.
             cluster.leader().daemon().kill();
             load.update("start-first", 10);
+            assertNothingFailed(load);
+        }
+    }
+
+    /**
+     * Each kernel knows tens of thousands of connections, those of the tasks that end among them, and clients come again from ports that it still
+     * remembers.
+     */
+    @Test
+    void noRequestFailsWhileTheKernelsForgetManyConnections() throws IOException {
+        try (var load = begin(5)) {
+            for (int round = 1; round <= 3; round++) {
+                load.scale(10);
+                long answered = load.answered();
+                Await.until("more requests", Duration.ofMinutes(10), () -> load.answered() >= answered + REQUESTS);
+                load.scale(2);
+                load.update("start-first", 10);
+            }
             assertNothingFailed(load);
         }
     }

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 record Load(Path folder) {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
+    /** Of each kind, as a rule. */
+    static final int THREADS = 2;
+
     /** Over TCP, with a connection for each request and with many on one. */
     static final List<String> STREAMS = List.of("new", "kept");
 
@@ -92,7 +95,12 @@ record Load(Path folder) {
 
     /** Lets it ask, and waits until requests are answered. All servers are up. */
     void begin() throws IOException {
-        Files.writeString(folder.resolve("begin"), "");
+        begin(THREADS);
+    }
+
+    /** {@code threads}: that ask, of each kind. */
+    void begin(int threads) throws IOException {
+        Files.move(Files.writeString(folder.resolve("threads"), Integer.toString(threads)), folder.resolve("begin"));
         Await.until("answers to the load in " + folder, LIMIT, () -> counts().good() > 0);
     }
 

@@ -7,6 +7,8 @@ import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.NodePicture;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -37,6 +39,13 @@ final class GoneAddresses {
                         .flatMap(NetworkAssignment::ipv6)
                         .ifPresent(subnet -> gone.add(subnet.beside(address))));
         return Immutable.sorted(gone);
+    }
+
+    /** Whether a task has that address. One of IPv6 ends with the task's other one. */
+    static boolean isGiven(NodePicture picture, InetAddress address) {
+        var bytes = address.getAddress();
+        var ipv4 = new Ipv4Address(ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES));
+        return picture.endpoints().values().stream().anyMatch(tasks -> tasks.contains(ipv4));
     }
 
     private static void forEach(NodePicture before, NodePicture after, BiConsumer<NetworkId, Ipv4Address> gone) {

@@ -1,6 +1,7 @@
 package io.stackctl.node.network;
 
 import io.stackctl.node.agent.probe.ProbeLimits;
+import io.stackctl.node.tunnel.Inet;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;

@@ -4,6 +4,7 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.dns.DnsTable;
+import io.stackctl.node.tunnel.Inet;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Namespace;

@@ -18,6 +18,7 @@ import io.stackctl.node.rules.Forwarding;
 import io.stackctl.node.rules.GuestNetworks;
 import io.stackctl.node.rules.IncomingFilter;
 import io.stackctl.node.rules.Ipv6Port;
+import io.stackctl.node.tunnel.Inet;
 import io.stackctl.node.tunnel.Tunnels;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
@@ -179,6 +180,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         var joining = before.isEmpty()
                 ? CompletableFuture.supplyAsync(() -> join(cluster), Thread::startVirtualThread)
                 : CompletableFuture.completedFuture(join(cluster));
+        firewall.awaitEnd(address -> GoneAddresses.isGiven(cluster, address));
         ports.passOn(ServedPorts.transit(picture, firewall.isThere()));
         hardware.follow(cluster);
         var served = new ServedPorts(picture, ranks);
@@ -334,5 +336,6 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     public void close() {
         ports.close();
         names.close();
+        firewall.release();
     }
 }

@@ -6,6 +6,7 @@ import io.stackctl.node.dns.Directory;
 import io.stackctl.node.dns.DnsTable;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.network.NodeClients.Here;
+import io.stackctl.node.tunnel.Inet;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
 import io.stackctl.view.DnsZone;

@@ -12,6 +12,7 @@ import io.stackctl.node.rules.Forwarding;
 import io.stackctl.node.rules.Ipv6Port;
 import io.stackctl.node.rules.PortRules;
 import io.stackctl.node.rules.Target;
+import io.stackctl.node.tunnel.Inet;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
 import io.stackctl.spec.PortSpec;

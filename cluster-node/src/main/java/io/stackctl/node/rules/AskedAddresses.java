@@ -3,16 +3,12 @@ package io.stackctl.node.rules;
 import io.stackctl.spec.Ipv4Address;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The addresses at which clients from outside ask this machine. They are looked up once, when they are first needed. */
 final class AskedAddresses implements Supplier<List<Ipv4Address>> {
-    /** Each costs a walk through all connections that the kernel knows. */
-    private static final int MOST = 16;
-
     private final List<BridgeRules> bridges;
     private Optional<List<Ipv4Address>> found = Optional.empty();
 
@@ -32,12 +28,9 @@ final class AskedAddresses implements Supplier<List<Ipv4Address>> {
             return NetworkInterface.networkInterfaces()
                     .filter(face ->
                             bridges.stream().noneMatch(bridge -> bridge.name().equals(face.getName())))
-                    // Network cards come before what engines make.
-                    .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
                     .flatMap(NetworkInterface::inetAddresses)
                     .filter(address -> !address.isLoopbackAddress())
                     .flatMap(address -> Ipv4Address.parse(address.getHostAddress()).stream())
-                    .limit(MOST)
                     .toList();
         } catch (SocketException none) {
             return List.of();

@@ -1,17 +1,23 @@
 package io.stackctl.node.rules;
 
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.conntrack.ConnectionTable;
+import io.stackctl.node.conntrack.Connections;
+import io.stackctl.node.conntrack.EndingConnections;
 import io.stackctl.node.tunnel.HostProgram;
+import io.stackctl.node.tunnel.Inet;
 import io.stackctl.node.tunnel.Tunnels;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +30,11 @@ public final class Firewall {
 
     private final String name;
     private final boolean wanted;
+    private final ConnectionTable connections = new ConnectionTable();
+    /** Another one, so that no change waits for those that are forgotten meanwhile. */
+    private final ConnectionTable ended = new ConnectionTable();
+
+    private final EndingConnections ending = new EndingConnections(ended::forget);
 
     private Optional<Parts> parts = Optional.empty();
     private Optional<NodeRules> before = Optional.empty();
@@ -39,7 +50,6 @@ public final class Firewall {
             EngineTable engine,
             JoinedFrames frames,
             TableNames names,
-            ConnectionTable connections,
             Ipv6Firewall ipv6) {}
 
     public Firewall(NodeId node) {
@@ -67,9 +77,8 @@ public final class Firewall {
     private Optional<Parts> find() {
         var nft = HostProgram.find("nft");
         var ip = HostProgram.find("ip");
-        var conntrack = HostProgram.find("conntrack");
-        if (nft.isEmpty() || ip.isEmpty() || conntrack.isEmpty()) {
-            return without("it lacks " + (nft.isEmpty() ? "nft" : ip.isEmpty() ? "ip" : "conntrack"));
+        if (nft.isEmpty() || ip.isEmpty()) {
+            return without("it lacks " + (nft.isEmpty() ? "nft" : "ip"));
         }
         if (!BridgeFilter.isThere()) {
             return without("its kernel has no br_netfilter");
@@ -88,7 +97,6 @@ public final class Firewall {
                 new EngineTable(nft.get()),
                 new JoinedFrames(nft.get(), name),
                 new TableNames(nft.get()),
-                new ConnectionTable(conntrack.get()),
                 new Ipv6Firewall(nft.get(), ip.get(), name, start)));
     }
 
@@ -114,6 +122,8 @@ public final class Firewall {
             LOG.info(
                     "the engine's firewall lets the kernel lead no connection to its containers: the daemon passes on what comes to"
                             + " published ports");
+        } else if (now != Forwarding.NONE && known.equals(Optional.of(Forwarding.NONE))) {
+            LOG.info("the engine's firewall lets the kernel lead connections to its containers again");
         }
         return now;
     }
@@ -143,14 +153,11 @@ public final class Firewall {
         stale = false;
         own.bridges().follow(rules.bridges());
         if (before.isPresent()) {
-            own.connections().forget(StaleConnections.between(before.get(), rules));
-            var proxied = StaleConnections.leftWithProxy(before.get(), rules, new AskedAddresses(rules.bridges()));
-            if (!proxied.isEmpty()) {
-                forgetSoon(proxied);
-            }
+            connections.forget(StaleConnections.between(before.get(), rules));
+            ending.add(StaleConnections.leftWithProxy(before.get(), rules, new AskedAddresses(rules.bridges())));
         }
         if (made) {
-            forgetSoon(StaleConnections.askedBefore(rules));
+            ending.add(StaleConnections.askedBefore(rules));
         }
         before = Optional.of(rules);
     }
@@ -164,7 +171,7 @@ public final class Firewall {
     public synchronized void follow(Ipv6Rules rules) throws IOException {
         if (isThere()) {
             var own = parts.orElseThrow();
-            own.connections().forget(own.ipv6().follow(rules));
+            connections.forget(own.ipv6().follow(rules));
         }
     }
 
@@ -172,22 +179,28 @@ public final class Firewall {
      * Ends the connections that these addresses answered: what a client sends next begins anew, at a task that does not know it and says
      * so. Returns at once, for it may take a while and nobody has to wait.
      */
-    public synchronized void end(Collection<Ipv4Address> gone) {
-        if (!gone.isEmpty() && parts.isPresent()) {
-            forgetSoon(gone.stream().map(StaleConnections::answeredBy).toList());
-        }
+    public void end(Collection<Ipv4Address> gone) {
+        endAnsweredBy(gone.stream().map(Inet::of));
     }
 
     /** The same for addresses of IPv6. */
-    public synchronized void endIpv6(Collection<Ipv6Address> gone) {
-        if (!gone.isEmpty() && parts.isPresent()) {
-            forgetSoon(gone.stream().map(Ipv6Firewall::answeredBy).toList());
+    public void endIpv6(Collection<Ipv6Address> gone) {
+        endAnsweredBy(gone.stream().map(Inet::of));
+    }
+
+    private synchronized void endAnsweredBy(Stream<InetAddress> gone) {
+        if (parts.isPresent()) {
+            ending.add(gone.map(Connections::answeredBy).toList());
         }
     }
 
-    private void forgetSoon(List<List<String>> all) {
-        var connections = parts.orElseThrow().connections();
-        Thread.ofVirtual().name("ended-connections").start(() -> connections.forget(all));
+    /** Waits for {@link #end} of those addresses that another task has got: its first connections would be ended with the old ones. */
+    public void awaitEnd(Predicate<InetAddress> givenAgain) {
+        try {
+            ending.await(givenAgain);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** {@code real}: hardware addresses of the containers here that are no tasks. */
@@ -250,5 +263,11 @@ public final class Firewall {
             before = Optional.empty();
             forwarding = Optional.empty();
         }
+    }
+
+    /** The daemon ends. All rules stay, and connections go on by them. */
+    public void release() {
+        connections.close();
+        ended.close();
     }
 }

@@ -1,9 +1,8 @@
 package io.stackctl.node.rules;
 
+import io.stackctl.node.conntrack.Connections;
 import io.stackctl.node.tunnel.HostProgram;
-import io.stackctl.spec.Ipv6Address;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 
@@ -24,52 +23,21 @@ final class Ipv6Firewall {
     /**
      * When this returns, new connections go by these rules.
      *
-     * @return what the kernel remembers and the rules do not say any more, in the words of {@code conntrack}
+     * @return what the kernel remembers and the rules do not say any more
      */
-    synchronized List<List<String>> follow(Ipv6Rules rules) throws IOException {
+    synchronized List<Connections> follow(Ipv6Rules rules) throws IOException {
         if (before.bridges().isEmpty() && !rules.bridges().isEmpty()) {
             passes = accept.holdForwarded();
         }
         table.hold(passes ? rules : rules.withoutPorts());
         bridges.follow(rules.bridges());
-        var stale = stale(before, rules);
+        var stale = StaleConnections.between(before, rules);
         before = rules;
         return stale;
     }
 
     synchronized boolean isStale() {
         return table.isStale();
-    }
-
-    /** Datagrams know no beginning: who goes on sending would stay with a task that left long ago. */
-    private static List<List<String>> stale(Ipv6Rules before, Ipv6Rules after) {
-        var stale = new ArrayList<List<String>>();
-        for (var bridge : before.bridges()) {
-            var now = after.bridges().stream()
-                    .filter(other -> other.name().equals(bridge.name()))
-                    .findFirst();
-            now.ifPresent(known -> bridge.services().forEach((service, tasks) -> {
-                var left = known.services().getOrDefault(service, List.of());
-                tasks.stream()
-                        .filter(task -> !left.contains(task))
-                        .forEach(task -> stale.add(List.of(
-                                "-D",
-                                "-f",
-                                "ipv6",
-                                "-p",
-                                "udp",
-                                "--orig-dst",
-                                service.toString(),
-                                "--reply-src",
-                                task.toString())));
-            }));
-        }
-        return stale;
-    }
-
-    /** Whatever was answered by that address. */
-    static List<String> answeredBy(Ipv6Address gone) {
-        return List.of("-D", "-f", "ipv6", "--reply-src", gone.toString());
     }
 
     /** Puts back what others have taken away. */

@@ -1,11 +1,15 @@
 package io.stackctl.node.rules;
 
 import io.stackctl.cluster.Table;
+import io.stackctl.node.conntrack.Connections;
+import io.stackctl.node.tunnel.Inet;
 import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -16,13 +20,15 @@ import java.util.function.ToIntFunction;
  * The kernel keeps each connection with the task that it was given. For TCP that is what everybody wants. Datagrams know no beginning: a
  * client that goes on sending from one port would stay with a task that left long ago.
  */
-/** Datagrams that the kernel still sends where the table does not lead them any more, in the words of {@code conntrack}. */
+/** Datagrams that the kernel still sends where the table does not lead them any more. */
 final class StaleConnections {
-    private final List<List<String>> found = new ArrayList<>();
+    private static final int DNS_PORT = 53;
+
+    private final List<Connections> found = new ArrayList<>();
 
     private StaleConnections() {}
 
-    static List<List<String>> between(NodeRules before, NodeRules after) {
+    static List<Connections> between(NodeRules before, NodeRules after) {
         var stale = new StaleConnections();
         for (var bridge : after.bridges()) {
             before.bridges().stream()
@@ -44,23 +50,13 @@ final class StaleConnections {
      *
      * @param own addresses of the machine; asked for only where a port has changed hands
      */
-    static List<List<String>> leftWithProxy(NodeRules before, NodeRules after, Supplier<List<Ipv4Address>> own) {
+    static List<Connections> leftWithProxy(NodeRules before, NodeRules after, Supplier<List<Ipv4Address>> own) {
         var ledBefore = ports(before, PortRules::number, PortRules::asked);
         return after.ports().stream()
                 .filter(port -> port.protocol().equals("udp") && !port.asked().isEmpty())
                 .filter(port -> ledBefore.getOrDefault(port.number(), List.of()).isEmpty())
-                .flatMap(port -> port.host().map(List::of).orElseGet(own).stream()
-                        .map(Ipv4Address::toString)
-                        .map(address -> List.of(
-                                "-D",
-                                "-p",
-                                "udp",
-                                "--orig-dst",
-                                address,
-                                "--orig-port-dst",
-                                Integer.toString(port.number()),
-                                "--reply-src",
-                                address)))
+                .flatMap(port ->
+                        port.host().map(List::of).orElseGet(own).stream().map(address -> unled(address, port.number())))
                 .toList();
     }
 
@@ -68,45 +64,78 @@ final class StaleConnections {
      * Questions for names that came before there was a table to lead them to the resolver. Who repeats one does so from the same port, and
      * would be refused again.
      */
-    static List<List<String>> askedBefore(NodeRules rules) {
+    static List<Connections> askedBefore(NodeRules rules) {
         return rules.resolver() == 0
                 ? List.of()
                 : rules.bridges().stream()
-                        .map(bridge -> List.of(
-                                "-D",
-                                "-p",
-                                "udp",
-                                "--orig-dst",
-                                bridge.gateway().toString(),
-                                "--orig-port-dst",
-                                "53"))
+                        .map(bridge -> unled(bridge.gateway(), DNS_PORT))
                         .toList();
+    }
+
+    /** Those that the address answers itself. */
+    private static Connections unled(Ipv4Address address, int port) {
+        return datagramsOf(address).sentTo(Inet.of(address)).sentToPort(port);
+    }
+
+    private static Connections datagramsOf(Ipv4Address answering) {
+        return Connections.datagramsAnsweredBy(Inet.of(answering));
     }
 
     private void addServices(
             Table<Ipv4Address, List<Ipv4Address>> before, Table<Ipv4Address, List<Ipv4Address>> after) {
         before.forEachChange(
                 after,
-                (address, tasks) -> add(
-                        "--orig-dst", address.toString(), before.get(address).orElse(List.of()), tasks),
-                address -> add(
-                        "--orig-dst", address.toString(), before.get(address).orElse(List.of()), List.of()));
+                (address, tasks) -> addService(address, before.get(address).orElse(List.of()), tasks),
+                address -> addService(address, before.get(address).orElse(List.of()), List.of()));
+    }
+
+    private void addService(Ipv4Address service, List<Ipv4Address> before, List<Ipv4Address> after) {
+        left(before, after).forEach(task -> found.add(datagramsOf(task).sentTo(Inet.of(service))));
     }
 
     private void addPorts(Map<Integer, List<Ipv4Address>> before, Map<Integer, List<Ipv4Address>> after) {
-        before.forEach((port, targets) ->
-                add("--orig-port-dst", port.toString(), targets, after.getOrDefault(port, List.of())));
+        before.forEach((port, targets) -> left(targets, after.getOrDefault(port, List.of()))
+                .forEach(target -> found.add(datagramsOf(target).sentToPort(port))));
     }
 
-    /** Whatever was answered by that address: the client's next packet begins anew, and is refused. */
-    static List<String> answeredBy(Ipv4Address gone) {
-        return List.of("-D", "--reply-src", gone.toString());
-    }
-
-    private void add(String key, String value, Collection<Ipv4Address> before, Collection<Ipv4Address> after) {
+    private static <T extends Comparable<T>> SortedSet<T> left(Collection<T> before, Collection<T> after) {
         var left = new TreeSet<>(before);
         after.forEach(left::remove);
-        left.forEach(target -> found.add(List.of("-D", "-p", "udp", key, value, "--reply-src", target.toString())));
+        return left;
+    }
+
+    /** {@link #between(NodeRules, NodeRules)} for IPv6. */
+    static List<Connections> between(Ipv6Rules before, Ipv6Rules after) {
+        var stale = new ArrayList<Connections>();
+        for (var bridge : before.bridges()) {
+            after.bridges().stream()
+                    .filter(now -> now.name().equals(bridge.name()))
+                    .forEach(now -> bridge.services()
+                            .forEach((service, tasks) -> left(
+                                            tasks, now.services().getOrDefault(service, List.of()))
+                                    .forEach(task -> stale.add(datagramsOf(task).sentTo(Inet.of(service))))));
+        }
+        var ports = ports(after);
+        ports(before)
+                .forEach((port, tasks) -> left(tasks, ports.getOrDefault(port, List.of()))
+                        .forEach(task -> stale.add(datagramsOf(task).sentToPort(port))));
+        return stale;
+    }
+
+    private static Connections datagramsOf(Ipv6Address answering) {
+        return Connections.datagramsAnsweredBy(Inet.of(answering));
+    }
+
+    private static Map<Integer, List<Ipv6Address>> ports(Ipv6Rules rules) {
+        var all = new TreeMap<Integer, List<Ipv6Address>>();
+        for (var port : rules.ports()) {
+            if (port.protocol().equals("udp")) {
+                all.put(
+                        port.number(),
+                        port.tasks().stream().map(Ipv6Port.Target::address).toList());
+            }
+        }
+        return all;
     }
 
     /** {@code number}: the port that a client asked, or the one by which another node passed on what it asked there. */

@@ -58,12 +58,10 @@ public final class WayChecks {
         daemons(findings);
         found.members().stream()
                 .filter(member -> !member.problem().isEmpty())
-                .forEach(
-                        member -> findings.add(
-                                Finding.warn(
-                                        CHECK,
-                                        name(member.node()) + " was not tried: " + member.problem(),
-                                        "look at its daemon's log; the machine needs iproute2, nftables, conntrack, and VXLAN in its kernel")));
+                .forEach(member -> findings.add(Finding.warn(
+                        CHECK,
+                        name(member.node()) + " was not tried: " + member.problem(),
+                        "look at its daemon's log; the machine needs iproute2, nftables, and VXLAN in its kernel")));
         troubles(way -> way.tunnel() && !way.answered()).forEach(trouble -> findings.add(lost(trouble)));
         troubles(way -> way.answered() && way.passes() < way.mtu()).forEach(trouble -> findings.add(small(trouble)));
         troubles(way -> way.answered()

@@ -9,6 +9,7 @@ import io.stackctl.fixtures.AllocatedBytes;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.node.rules.Forwarding;
 import io.stackctl.node.rules.GuestNetwork;
+import io.stackctl.node.tunnel.Inet;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.Pictures;

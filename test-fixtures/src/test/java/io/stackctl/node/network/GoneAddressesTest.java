@@ -10,6 +10,7 @@ import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.Transit;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +63,14 @@ class GoneAddressesTest {
     void anAddressThatAnotherTaskHasNowDoesNotAnswerForTheFirst() {
         assertThat(GoneAddresses.between(picture(Map.of("10.0.0.2", HERE)), picture(Map.of("10.0.0.2", THERE))))
                 .containsExactly(address("10.0.0.2"));
+    }
+
+    @Test
+    void anAddressIsGivenWhileATaskHasItOfWhicheverKind() {
+        var tasks = picture(Map.of("10.0.1.5", THERE));
+        assertThat(Stream.of("10.0.1.5", "fd00:1:2:3::a00:105", "10.0.1.6", "fd00:1:2:3::a00:106")
+                        .map(address -> GoneAddresses.isGiven(tasks, InetAddress.ofLiteral(address))))
+                .containsExactly(true, true, false, false);
     }
 
     @Test

@@ -117,7 +117,6 @@ class PublishedPortsTest {
     void datagramsThatWentToTheProxyGoToATaskOnceTheTableLeadsThere() throws IOException {
         var byProxy = withUdpPort(List.of());
         var byTable = withUdpPort(List.of(new Target(transit(2), 2000)));
-        var connections = new ConnectionTable(hosts.program("h3", "conntrack", "conntrack"));
         firewalls.get(2).hold(byProxy);
         hosts.serve("h3", "proxy", 8079, "");
         try (var client = hosts.talk("h9", "udp", "192.0.2.3", 8079)) {
@@ -125,7 +124,7 @@ class PublishedPortsTest {
             firewalls.get(2).hold(byTable);
             assertThat(client.say()).as("the kernel remembers").startsWith("proxy");
 
-            connections.forget(StaleConnections.leftWithProxy(byProxy, byTable, () -> List.of(address("192.0.2.3"))));
+            hosts.forget("h3", StaleConnections.leftWithProxy(byProxy, byTable, () -> List.of(address("192.0.2.3"))));
 
             assertThat(client.say()).startsWith("three");
         }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Table;
 import io.stackctl.fixtures.Await;
+import io.stackctl.node.conntrack.Connections;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Subnet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -139,13 +141,9 @@ class ServiceAddressTest {
         try (var client = hosts.talk("client", "udp", "10.5.0.100", 80)) {
             assertThat(client.say()).isEqualTo("one 10.5.0.4");
             firewall.hold(after);
-            connections().forget(StaleConnections.between(before, after));
+            hosts.forget("h1", StaleConnections.between(before, after));
             assertThat(client.say()).isEqualTo("two 10.5.0.4");
         }
-    }
-
-    private static ConnectionTable connections() {
-        return new ConnectionTable(hosts.program("h1", "conntrack", "conntrack"));
     }
 
     @Test
@@ -155,7 +153,7 @@ class ServiceAddressTest {
             assertThat(connection.say()).isEqualTo("one 10.5.0.4");
             hosts.run("h1", "ip link set vone down");
             firewall.hold(rules(address("10.5.0.3")));
-            connections().forget(List.of(StaleConnections.answeredBy(address("10.5.0.2"))));
+            hosts.forget("h1", List.of(Connections.answeredBy(InetAddress.ofLiteral("10.5.0.2"))));
             assertThat(connection.say()).isEqualTo("ended");
         } finally {
             hosts.run("h1", "ip link set vone up");

@@ -2,6 +2,9 @@ package io.stackctl.node.rules;
 
 import io.stackctl.fixtures.engine.Commands;
 import io.stackctl.fixtures.lab.Namespaces;
+import io.stackctl.fixtures.lab.NetworkThread;
+import io.stackctl.node.conntrack.ConnectionTable;
+import io.stackctl.node.conntrack.Connections;
 import io.stackctl.node.tunnel.HostProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,6 +48,20 @@ final class WiredHosts implements AutoCloseable {
         whole.addAll(List.of(Commands.path("ip", "iproute2"), "netns", "exec", where));
         whole.addAll(List.of(command));
         return whole;
+    }
+
+    /** Has a thread of this JVM do that there. */
+    void inside(String where, NetworkThread.Work work) {
+        NetworkThread.run(namespaces.network(where), work);
+    }
+
+    /** Has the kernel there forget these connections. */
+    void forget(String where, List<Connections> connections) {
+        inside(where, () -> {
+            try (var table = new ConnectionTable()) {
+                table.forget(connections);
+            }
+        });
     }
 
     /** Runs a line of shell there; fails when it does. */

@@ -53,7 +53,7 @@ final class DataPathWarning {
         return "containers on " + (one ? "node " : "nodes ") + String.join(", ", nodes)
                 + " cannot reach those of other nodes, and tasks on network " + network + " may run there: "
                 + (one ? "its daemon is" : "their daemons are")
-                + " of an older version, the machine lacks one of the packages iproute2, nftables and conntrack or VXLAN in its kernel,"
+                + " of an older version, the machine lacks one of the packages iproute2 and nftables or VXLAN in its kernel,"
                 + " or others know it by a name or an IPv6 address (swarm join --data-path-addr gives an IPv4 address). Placement constraints keep"
                 + " services together, such as node.hostname == NAME";
     }

@@ -1,4 +1,4 @@
-package io.stackctl.node.network;
+package io.stackctl.node.tunnel;
 
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
@@ -7,14 +7,14 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 
 /** Addresses of the cluster's state as those of the JDK. */
-final class Inet {
+public final class Inet {
     private Inet() {}
 
-    static InetAddress of(Ipv4Address address) {
+    public static InetAddress of(Ipv4Address address) {
         return of(ByteBuffer.allocate(Integer.BYTES).putInt(address.bits()).array());
     }
 
-    static InetAddress of(Ipv6Address address) {
+    public static InetAddress of(Ipv6Address address) {
         return of(ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(address.high())
                 .putLong(address.low())

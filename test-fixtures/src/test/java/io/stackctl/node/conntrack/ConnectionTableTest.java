@@ -1,0 +1,196 @@
+package io.stackctl.node.conntrack;
+
+import static java.net.InetAddress.ofLiteral;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.lab.Namespaces;
+import io.stackctl.fixtures.lab.NetworkThread;
+import io.stackctl.node.tunnel.HostProgram;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The kernel's own table, which the program {@code conntrack} fills and shows. Each connection is known here by its client's port. */
+@Tag("e2e")
+class ConnectionTableTest {
+    private static final String ASKED = "192.0.2.1";
+    private static final String GONE = "10.5.0.2";
+    private static final String OTHER = "10.5.0.3";
+    private static final Pattern CLIENT_PORT = Pattern.compile("(?m)^.*? sport=(\\d+) ");
+
+    private Namespaces host;
+    private HostProgram conntrack;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        host = Namespaces.open(List.of(), "true", folder.resolve("log"));
+        var words = new ArrayList<>(host.entrance());
+        words.add(Commands.path("conntrack", "conntrack"));
+        conntrack = HostProgram.of(words);
+    }
+
+    @AfterEach
+    void close() {
+        host.close();
+    }
+
+    private static String connection(String protocol, int from, String asked, int port, String answering) {
+        var client = asked.contains(":") ? "fd00::9" : "192.0.2.9";
+        return "-I -t 600 -p %s -s %s --sport %d -d %s --dport %d -r %s --reply-port-src 80 -q %s --reply-port-dst %d%s"
+                .formatted(
+                        protocol,
+                        client,
+                        from,
+                        asked,
+                        port,
+                        answering,
+                        client,
+                        from,
+                        protocol.equals("tcp") ? " --state ESTABLISHED" : "");
+    }
+
+    private static String stream(int from, String answering) {
+        return connection("tcp", from, ASKED, 8080, answering);
+    }
+
+    private void remember(String... connections) throws IOException {
+        for (var connection : connections) {
+            var _ = conntrack.run("", connection.split(" "));
+        }
+    }
+
+    private void rememberMany(Stream<String> connections) throws IOException {
+        var _ = conntrack.run(connections.collect(Collectors.joining("\n", "", "\n")), "-R", "-");
+    }
+
+    private List<Integer> remembered() throws IOException {
+        return CLIENT_PORT
+                .matcher(conntrack.list("-L", "-f", "ipv4") + conntrack.list("-L", "-f", "ipv6"))
+                .results()
+                .map(port -> Integer.valueOf(port.group(1)))
+                .sorted()
+                .toList();
+    }
+
+    private void forget(Connections... all) {
+        NetworkThread.run(host.network(), () -> {
+            try (var table = new ConnectionTable()) {
+                table.forget(List.of(all));
+            }
+        });
+    }
+
+    @Test
+    void whatAnAddressAnsweredIsForgottenWhicheverNodePassedItOn() throws IOException {
+        remember(
+                stream(1, GONE),
+                stream(2, GONE) + " --orig-zone 7",
+                stream(3, GONE) + " --zone 8",
+                connection("udp", 4, ASKED, 53, GONE),
+                stream(2, OTHER),
+                connection("udp", 5, ASKED, 53, OTHER));
+
+        forget(Connections.answeredBy(ofLiteral(GONE)));
+
+        assertThat(remembered()).containsExactly(2, 5);
+        assertThat(conntrack.list("-L")).doesNotContain(GONE);
+    }
+
+    @Test
+    void datagramsAreForgottenByWhatTheirClientAsked() throws IOException {
+        remember(
+                connection("udp", 1, ASKED, 8080, GONE) + " --orig-zone 7",
+                connection("udp", 2, ASKED, 8081, GONE),
+                connection("udp", 3, "10.5.0.100", 80, GONE),
+                connection("udp", 4, ASKED, 8080, OTHER),
+                connection("udp", 5, "10.5.0.100", 80, OTHER),
+                stream(6, GONE));
+        var ofGone = Connections.datagramsAnsweredBy(ofLiteral(GONE));
+
+        forget(ofGone.sentToPort(8080));
+        assertThat(remembered()).containsExactly(2, 3, 4, 5, 6);
+
+        forget(ofGone.sentTo(ofLiteral("10.5.0.100")), Connections.answeredBy(ofLiteral(OTHER)));
+        assertThat(remembered()).containsExactly(2, 6);
+    }
+
+    @Test
+    void bothKindsOfAddressesAreForgottenByOneCall() throws IOException {
+        remember(
+                stream(1, GONE),
+                connection("tcp", 2, "fd00::1", 8080, "fd01::2"),
+                connection("udp", 3, "fd00::1", 8080, "fd01::2"),
+                connection("udp", 4, "fd00::1", 8080, "fd01::3"));
+
+        forget(Connections.answeredBy(ofLiteral(GONE)), Connections.datagramsAnsweredBy(ofLiteral("fd01::2")));
+
+        assertThat(remembered()).containsExactly(2, 4);
+    }
+
+    /** The list has many parts, and shrinks while it is read. */
+    @Test
+    void thousandsAreForgottenAmongOthers() throws IOException {
+        rememberMany(IntStream.range(1, 6_000).mapToObj(port -> stream(port, "10.5.0." + (2 + port % 3))));
+
+        forget(Connections.answeredBy(ofLiteral(GONE)), Connections.answeredBy(ofLiteral(OTHER)));
+
+        assertThat(remembered()).hasSize(2_000).allMatch(port -> port % 3 == 2);
+    }
+
+    /** Clients use their ports again. All others of the list have ended meanwhile, which is no fault. */
+    @Test
+    void aConnectionThatBeganSinceTheListWasReadLivesOn() throws IOException {
+        int many = KernelConnections.REMOVED_AT_ONCE;
+        rememberMany(IntStream.rangeClosed(1, many).mapToObj(port -> stream(port, GONE)));
+
+        NetworkThread.run(host.network(), () -> {
+            try (var kernel = new KernelConnections()) {
+                var names = new ArrayList<byte[]>();
+                kernel.list(KernelConnections.IPV4, new byte[0], connection -> names.add(connection.name()));
+                assertThat(names).hasSize(many);
+                var _ = conntrack.run("", "-F");
+                remember(stream(1, OTHER), stream(2, GONE));
+
+                kernel.remove(KernelConnections.IPV4, names);
+            }
+        });
+
+        assertThat(remembered()).containsExactly(1);
+    }
+
+    /** Else each change of a service would have all connections of a busy machine pass through the daemon. */
+    @Test
+    void theKernelListsNoMoreThanIsAskedFor() throws IOException {
+        remember(stream(1, GONE), connection("udp", 2, ASKED, 53, GONE), connection("udp", 3, ASKED, 54, OTHER));
+        var gone = Optional.of(Inet4Address.ofLiteral(GONE));
+
+        assertThat(portsListed(Connection.filter(Optional.empty(), false))).containsExactlyInAnyOrder(8080, 53, 54);
+        assertThat(portsListed(Connection.filter(Optional.empty(), true))).containsExactlyInAnyOrder(53, 54);
+        assertThat(portsListed(Connection.filter(gone, false))).containsExactlyInAnyOrder(8080, 53);
+        assertThat(portsListed(Connection.filter(gone, true))).containsExactly(53);
+    }
+
+    private List<Integer> portsListed(byte[] filter) {
+        var ports = new ArrayList<Integer>();
+        NetworkThread.run(host.network(), () -> {
+            try (var kernel = new KernelConnections()) {
+                kernel.list(
+                        KernelConnections.IPV4, filter, found -> found.port().ifPresent(ports::add));
+            }
+        });
+        return ports;
+    }
+}
