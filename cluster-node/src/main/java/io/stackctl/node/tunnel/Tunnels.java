@@ -169,7 +169,12 @@ public final class Tunnels implements NetworkJoiner {
                 peers.put(key, underlay.get());
             }
         }));
-        wireguard.reach(peers);
+        try {
+            wireguard.reach(peers);
+        } catch (IOException refused) {
+            stale = true;
+            throw refused;
+        }
     }
 
     /** The encrypted networks that lead to other nodes. */

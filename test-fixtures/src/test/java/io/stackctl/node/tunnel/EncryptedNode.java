@@ -27,6 +27,7 @@ import java.util.Map;
 final class EncryptedNode {
     private static final NetworkId NETWORK = new NetworkId("encrypted");
     private static final Path KEYS = Path.of("/tmp");
+    private static final Path WG = Path.of("/usr/bin/wg");
     /** An emulated processor is slow. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -69,10 +70,32 @@ final class EncryptedNode {
             followWhileThePortIsTaken(tunnels, picture);
         }
         tunnels.follow(picture);
+        if (!first) {
+            followWhilePeersAreRefused(
+                    tunnels,
+                    nodes.picture(Map.of(), List.copyOf(picture.networks().values())));
+            tunnels.follow(picture);
+            if (tunnels.isStale()) {
+                throw new IllegalStateException("its peers were taken, and it does not follow");
+            }
+        }
         System.out.println("node " + own + " follows with key " + key + ", the other answers: "
                 + tunnels.encryptedWay(TwoNodes.transit(other))
                         .map(Object::toString)
                         .orElse("unknown"));
+    }
+
+    private static void followWhilePeersAreRefused(Tunnels tunnels, NodePicture otherPeers) throws IOException {
+        var away = Files.move(WG, KEYS.resolve("wg"));
+        try {
+            tunnels.follow(otherPeers);
+        } catch (IOException refused) {
+            System.out.println("without wg: " + refused.getMessage());
+        }
+        Files.move(away, WG);
+        if (!tunnels.isStale()) {
+            throw new IllegalStateException("its peers were refused, and it follows");
+        }
     }
 
     private static void followWhileThePortIsTaken(Tunnels tunnels, NodePicture picture) throws SocketException {
