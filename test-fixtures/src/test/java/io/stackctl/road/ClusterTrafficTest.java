@@ -188,6 +188,18 @@ class ClusterTrafficTest {
     }
 
     @Test
+    void aTaskSeesItsClientAfterItsEngineWasRestartedUnderIt() {
+        deploy(service("web", worker, PUBLISHED));
+        var engine = worker.host().engine();
+        engine.kill();
+        engine.start();
+        engine.awaitAnswer();
+        worker.host().run("until iptables -w -S FORWARD | grep -m1 DOCKER | grep -q USER; do sleep 0.1; done");
+        cluster.awaitWhole();
+        assertThatEveryMachineServes(LabTask.of(worker, "demo_web"));
+    }
+
+    @Test
     void aPortChangesFromHostModeToAllMachines() {
         deploy(service("web", manager, IN_HOST_MODE));
         assertThatTheManagerAloneServes();
