@@ -22,6 +22,7 @@ import java.util.Optional;
 record Connection(ByteBuffer attributes) {
     private static final int ORIGINAL = 1;
     private static final int REPLY = 2;
+    private static final int OF_PROTOCOL = 4;
     private static final int ZONE = 18;
     private static final int FILTER = 25;
 
@@ -35,29 +36,44 @@ record Connection(ByteBuffer attributes) {
     private static final int PROTOCOL = 1;
     private static final int DESTINATION_PORT = 3;
 
-    // Which parts of the tuple of answers a filter looks at.
+    // Which parts of each tuple a filter looks at.
+    private static final int OF_ORIGINAL = 1;
     private static final int OF_REPLY = 2;
     private static final int BY_SOURCE = 1;
     private static final int BY_PROTOCOL = 1 << 3;
 
+    // What is known of a connection of TCP.
+    private static final int OF_TCP = 1;
+    private static final int STATE = 1;
+    private static final byte TIME_WAIT = 7;
+    private static final byte CLOSE = 8;
+
     private static final byte UDP = 17;
     private static final byte[] NOTHING = {};
 
-    /** The attributes that have the kernel list only such connections. One before Linux 5.8 does not know them, and lists all. */
+    /**
+     * The attributes that have the kernel list only such connections. One before Linux 5.8 does not know them, and lists all.
+     *
+     * @param answering only where it {@link #filtersByAnswers}
+     */
     static byte[] filter(Optional<Inet4Address> answering, boolean datagrams) {
         if (answering.isEmpty() && !datagrams) {
             return NOTHING;
         }
         return joined(
-                nested(
-                        REPLY,
-                        answering
-                                .map(address -> nested(ADDRESSES, attribute(SOURCE, address.getAddress())))
-                                .orElse(NOTHING),
-                        datagrams ? nested(TRANSPORT, attribute(PROTOCOL, new byte[] {UDP})) : NOTHING),
+                datagrams ? nested(ORIGINAL, nested(TRANSPORT, attribute(PROTOCOL, new byte[] {UDP}))) : NOTHING,
+                answering
+                        .map(address -> nested(REPLY, nested(ADDRESSES, attribute(SOURCE, address.getAddress()))))
+                        .orElse(NOTHING),
                 nested(
                         FILTER,
-                        attribute(OF_REPLY, (answering.isPresent() ? BY_SOURCE : 0) | (datagrams ? BY_PROTOCOL : 0))));
+                        attribute(OF_ORIGINAL, datagrams ? BY_PROTOCOL : 0),
+                        attribute(OF_REPLY, answering.isPresent() ? BY_SOURCE : 0)));
+    }
+
+    /** Some kernels before 5.16 list nothing when they are asked for an answering address. {@code release}: as {@code uname -r} says it. */
+    static boolean filtersByAnswers(String release) {
+        return release.matches("(5\\.(1[6-9])|[6-9]\\.|[1-9]\\d+\\.).*");
     }
 
     /**
@@ -80,6 +96,14 @@ record Connection(ByteBuffer attributes) {
 
     boolean isOfDatagrams() {
         return transport(PROTOCOL).filter(number -> number.get(0) == UDP).isPresent();
+    }
+
+    /** Whether both sides have closed it, or one has reset it; empty where it is not of TCP. */
+    Optional<Boolean> isClosed() {
+        return find(attributes, OF_PROTOCOL)
+                .flatMap(known -> find(known, OF_TCP))
+                .flatMap(known -> find(known, STATE))
+                .map(state -> state.get(0) == TIME_WAIT || state.get(0) == CLOSE);
     }
 
     /** The one that the client sends to; empty where the protocol has none. */

@@ -5,9 +5,11 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,49 +18,95 @@ import org.slf4j.LoggerFactory;
 public final class ConnectionTable implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionTable.class);
 
+    /** So many addresses get a reading each, in which the kernel leaves out all others: that costs far less than to be told all of TCP. */
+    private static final int MOST_READINGS = 4;
+
+    private static final int TRIES = 3;
+    private static final boolean BY_ANSWERS = Connection.filtersByAnswers(System.getProperty("os.version", ""));
+
     /** Kept open: who closes such a socket waits until the kernel has cleared up after the last change of rules. */
     private Optional<KernelConnections> kernel = Optional.empty();
 
     private String trouble = "";
+    private boolean closed;
 
     /**
-     * What was remembered of them begins anew with the next packet. However many are given, the kernel's list is read once for IPv4 and once
-     * for IPv6. Where it cannot be had, the log says so, and connections stay until their time is up.
+     * What was remembered of them begins anew with the next packet. Where the kernel's list cannot be had, the log says so, and they stay
+     * where they are.
      */
-    public synchronized void forget(Collection<Connections> all) {
-        if (all.isEmpty()) {
-            return;
-        }
-        var ofIpv4 = all.stream().collect(Collectors.partitioningBy(some -> some.answering() instanceof Inet4Address));
-        try {
-            forget(KernelConnections.IPV4, ofIpv4.getOrDefault(true, List.of()));
-            forget(KernelConnections.IPV6, ofIpv4.getOrDefault(false, List.of()));
-            trouble = "";
-        } catch (IOException failure) {
-            // Half of an answer may be left in its sockets.
-            close();
-            var words = String.valueOf(failure.getMessage());
-            if (!words.equals(trouble)) {
-                LOG.warn("connections stay with tasks that have left: {}", words);
-                trouble = words;
+    public void forget(Collection<Connections> all) {
+        var byAnswering = all.stream().collect(Collectors.groupingBy(Connections::answering));
+        remove(
+                byAnswering.keySet(),
+                all.stream().allMatch(Connections::datagrams),
+                connection -> byAnswering.getOrDefault(connection.answering(), List.of()).stream()
+                        .anyMatch(some -> some.include(connection)));
+    }
+
+    /**
+     * Forgets the closed connections of TCP that the kernel has led to these tasks.
+     *
+     * @return the tasks that have open ones
+     */
+    public Set<InetAddress> forgetClosed(Set<InetAddress> tasks) {
+        var connected = new HashSet<InetAddress>();
+        remove(tasks, false, connection -> {
+            var task = connection.answering();
+            var closed = task.equals(connection.asked()) ? Optional.<Boolean>empty() : connection.isClosed();
+            if (closed.equals(Optional.of(false))) {
+                connected.add(task);
+            }
+            return closed.orElse(false);
+        });
+        return connected;
+    }
+
+    /** {@code ended}: is asked of the connections that these addresses answer. */
+    private synchronized void remove(Set<InetAddress> answering, boolean datagrams, Predicate<Connection> ended) {
+        for (int tries = 1; tries <= TRIES && !closed; tries++) {
+            try {
+                removeOnce(answering, datagrams, ended);
+                return;
+            } catch (IOException failure) {
+                // Half of an answer may be left in them.
+                closeSockets();
+                var words = String.valueOf(failure.getMessage());
+                if (tries == TRIES && !words.equals(trouble)) {
+                    LOG.warn("connections stay with tasks that have left: {}", words);
+                    trouble = words;
+                }
             }
         }
     }
 
-    private void forget(int family, List<Connections> all) throws IOException {
-        if (all.isEmpty()) {
-            return;
+    private void removeOnce(Set<InetAddress> answering, boolean datagrams, Predicate<Connection> ended)
+            throws IOException {
+        var ipv4 = answering.stream()
+                .filter(Inet4Address.class::isInstance)
+                .map(Inet4Address.class::cast)
+                .toList();
+        if (BY_ANSWERS && ipv4.size() <= (datagrams ? 1 : MOST_READINGS)) {
+            for (var address : ipv4) {
+                remove(KernelConnections.IPV4, Connection.filter(Optional.of(address), datagrams), answering, ended);
+            }
+        } else if (!ipv4.isEmpty()) {
+            remove(KernelConnections.IPV4, Connection.filter(Optional.empty(), datagrams), answering, ended);
         }
+        // Asked for one address of IPv6, many kernels list all connections but those that have it.
+        if (ipv4.size() < answering.size()) {
+            remove(KernelConnections.IPV6, Connection.filter(Optional.empty(), datagrams), answering, ended);
+        }
+    }
+
+    private void remove(int family, byte[] filter, Set<InetAddress> answering, Predicate<Connection> ended)
+            throws IOException {
         if (kernel.isEmpty()) {
             kernel = Optional.of(new KernelConnections());
         }
         var open = kernel.orElseThrow();
-        var byAnswering = all.stream().collect(Collectors.groupingBy(Connections::answering));
         var found = new ArrayList<byte[]>();
-        var filter = Connection.filter(single(byAnswering), all.stream().allMatch(Connections::datagrams));
         open.list(family, filter, connection -> {
-            var wanted = byAnswering.get(connection.answering());
-            if (wanted != null && wanted.stream().anyMatch(some -> some.include(connection))) {
+            if (answering.contains(connection.answering()) && ended.test(connection)) {
                 found.add(connection.name());
             }
             if (found.size() == KernelConnections.REMOVED_AT_ONCE) {
@@ -67,18 +115,17 @@ public final class ConnectionTable implements AutoCloseable {
             }
         });
         open.remove(family, found);
+        trouble = "";
     }
 
-    /** The one address that answers all of them. None of IPv6: many kernels list all connections but those that have it. */
-    private static Optional<Inet4Address> single(Map<InetAddress, List<Connections>> byAnswering) {
-        return byAnswering.size() == 1 && byAnswering.keySet().iterator().next() instanceof Inet4Address address
-                ? Optional.of(address)
-                : Optional.empty();
-    }
-
-    /** It may be used again afterwards. */
+    /** It forgets nothing afterwards. */
     @Override
     public synchronized void close() {
+        closed = true;
+        closeSockets();
+    }
+
+    private void closeSockets() {
         kernel.ifPresent(KernelConnections::close);
         kernel = Optional.empty();
     }

@@ -39,6 +39,7 @@ final class KernelConnections implements AutoCloseable {
     }
 
     /** {@code filter}: of {@link Connection#filter}. */
+    @SuppressWarnings("ThreadPriorityCheck") // Nothing depends on who runs next.
     void list(int family, byte[] filter, Reader reader) throws IOException {
         listing.send(ByteBuffer.wrap(NetlinkMessages.request(LIST, NetlinkMessages.DUMP, 0, family, filter)));
         while (true) {
@@ -49,6 +50,10 @@ final class KernelConnections implements AutoCloseable {
                     return;
                 }
                 reader.read(new Connection(message.attributes()));
+            }
+            // Nothing here ever waits, so a virtual thread would keep its carrier to the end of the list.
+            if (Thread.currentThread().isVirtual()) {
+                Thread.yield();
             }
         }
     }

@@ -41,11 +41,15 @@ final class GoneAddresses {
         return Immutable.sorted(gone);
     }
 
-    /** Whether a task has that address. One of IPv6 ends with the task's other one. */
-    static boolean isGiven(NodePicture picture, InetAddress address) {
+    /** Whether a task has got that address since. One of IPv6 ends with the task's other one. */
+    static boolean isGivenAnew(NodePicture before, NodePicture after, InetAddress address) {
         var bytes = address.getAddress();
         var ipv4 = new Ipv4Address(ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES));
-        return picture.endpoints().values().stream().anyMatch(tasks -> tasks.contains(ipv4));
+        return after.endpoints().entrySet().stream().anyMatch(network -> {
+            var now = network.getValue().get(ipv4);
+            var known = before.endpoints().getOrDefault(network.getKey(), Table.empty());
+            return now.isPresent() && !now.equals(known.get(ipv4));
+        });
     }
 
     private static void forEach(NodePicture before, NodePicture after, BiConsumer<NetworkId, Ipv4Address> gone) {

@@ -180,7 +180,6 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         var joining = before.isEmpty()
                 ? CompletableFuture.supplyAsync(() -> join(cluster), Thread::startVirtualThread)
                 : CompletableFuture.completedFuture(join(cluster));
-        firewall.awaitEnd(address -> GoneAddresses.isGiven(cluster, address));
         ports.passOn(ServedPorts.transit(picture, firewall.isThere()));
         hardware.follow(cluster);
         var served = new ServedPorts(picture, ranks);
@@ -191,6 +190,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         before.ifPresent(known -> {
             firewall.end(GoneAddresses.between(known, cluster));
             firewall.endIpv6(GoneAddresses.ipv6Between(known, cluster));
+            // Its task starts when this picture is confirmed.
+            firewall.awaitEnd(address -> GoneAddresses.isGivenAnew(known, cluster, address));
         });
         lost.look(cluster);
         tell(failed);

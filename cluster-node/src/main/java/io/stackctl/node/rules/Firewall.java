@@ -1,9 +1,6 @@
 package io.stackctl.node.rules;
 
 import io.stackctl.cluster.NodeId;
-import io.stackctl.node.conntrack.ConnectionTable;
-import io.stackctl.node.conntrack.Connections;
-import io.stackctl.node.conntrack.EndingConnections;
 import io.stackctl.node.tunnel.HostProgram;
 import io.stackctl.node.tunnel.Inet;
 import io.stackctl.node.tunnel.Tunnels;
@@ -30,11 +27,7 @@ public final class Firewall {
 
     private final String name;
     private final boolean wanted;
-    private final ConnectionTable connections = new ConnectionTable();
-    /** Another one, so that no change waits for those that are forgotten meanwhile. */
-    private final ConnectionTable ended = new ConnectionTable();
-
-    private final EndingConnections ending = new EndingConnections(ended::forget);
+    private final MovedConnections connections = new MovedConnections();
 
     private Optional<Parts> parts = Optional.empty();
     private Optional<NodeRules> before = Optional.empty();
@@ -150,19 +143,16 @@ public final class Firewall {
         }
         boolean made = before.isEmpty() && !own.table().isThere();
         own.table().hold(rules);
-        stale = false;
-        own.bridges().follow(rules.bridges());
-        if (before.isPresent()) {
-            connections.forget(StaleConnections.between(before.get(), rules));
-            ending.add(StaleConnections.leftWithProxy(before.get(), rules, new AskedAddresses(rules.bridges())));
-        }
+        before.ifPresent(known -> connections.follow(known, rules));
         if (made) {
-            ending.add(StaleConnections.askedBefore(rules));
+            connections.begin(rules);
         }
         before = Optional.of(rules);
+        own.bridges().follow(rules.bridges());
+        stale = false;
     }
 
-    /** Whether the kernel has not taken the rules that it was given last: connections may still go by older ones. */
+    /** Whether the kernel has not taken the rules or service addresses that it was given last: connections may still go by older ones. */
     public synchronized boolean isStale() {
         return stale || parts.filter(own -> own.ipv6().isStale()).isPresent();
     }
@@ -170,8 +160,7 @@ public final class Firewall {
     /** {@link #follow(NodeRules)} for networks that have IPv6 addresses. */
     public synchronized void follow(Ipv6Rules rules) throws IOException {
         if (isThere()) {
-            var own = parts.orElseThrow();
-            connections.forget(own.ipv6().follow(rules));
+            parts.orElseThrow().ipv6().follow(rules, connections);
         }
     }
 
@@ -190,17 +179,13 @@ public final class Firewall {
 
     private synchronized void endAnsweredBy(Stream<InetAddress> gone) {
         if (parts.isPresent()) {
-            ending.add(gone.map(Connections::answeredBy).toList());
+            connections.end(gone.toList());
         }
     }
 
     /** Waits for {@link #end} of those addresses that another task has got: its first connections would be ended with the old ones. */
     public void awaitEnd(Predicate<InetAddress> givenAgain) {
-        try {
-            ending.await(givenAgain);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-        }
+        connections.awaitEnd(givenAgain);
     }
 
     /** {@code real}: hardware addresses of the containers here that are no tasks. */
@@ -267,7 +252,6 @@ public final class Firewall {
 
     /** The daemon ends. All rules stay, and connections go on by them. */
     public void release() {
-        connections.close();
-        ended.close();
+        connections.release();
     }
 }

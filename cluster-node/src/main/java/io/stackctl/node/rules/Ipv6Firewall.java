@@ -1,9 +1,7 @@
 package io.stackctl.node.rules;
 
-import io.stackctl.node.conntrack.Connections;
 import io.stackctl.node.tunnel.HostProgram;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.IntUnaryOperator;
 
 /** The part of {@link Firewall} for networks that have IPv6 addresses. Without any there is nothing of it. */
@@ -20,20 +18,15 @@ final class Ipv6Firewall {
         this.bridges = new Ipv6Bridges(ip);
     }
 
-    /**
-     * When this returns, new connections go by these rules.
-     *
-     * @return what the kernel remembers and the rules do not say any more
-     */
-    synchronized List<Connections> follow(Ipv6Rules rules) throws IOException {
+    /** When this returns, new connections go by these rules. */
+    synchronized void follow(Ipv6Rules rules, MovedConnections connections) throws IOException {
         if (before.bridges().isEmpty() && !rules.bridges().isEmpty()) {
             passes = accept.holdForwarded();
         }
         table.hold(passes ? rules : rules.withoutPorts());
-        bridges.follow(rules.bridges());
-        var stale = StaleConnections.between(before, rules);
+        connections.follow(before, rules);
         before = rules;
-        return stale;
+        bridges.follow(rules.bridges());
     }
 
     synchronized boolean isStale() {

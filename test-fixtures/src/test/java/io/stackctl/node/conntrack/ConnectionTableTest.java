@@ -2,6 +2,7 @@ package io.stackctl.node.conntrack;
 
 import static java.net.InetAddress.ofLiteral;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.stackctl.fixtures.engine.Commands;
 import io.stackctl.fixtures.lab.Namespaces;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -140,14 +142,37 @@ class ConnectionTableTest {
         assertThat(remembered()).containsExactly(2, 4);
     }
 
+    @Test
+    void ofTasksThatLeaveWhatWasLedThereAndIsClosedIsForgotten() throws IOException {
+        remember(
+                stream(1, GONE).replace("ESTABLISHED", "TIME_WAIT") + " --orig-zone 7",
+                stream(2, GONE).replace("ESTABLISHED", "CLOSE"),
+                stream(3, GONE).replace("ESTABLISHED", "CLOSE_WAIT"),
+                stream(4, OTHER).replace("ESTABLISHED", "TIME_WAIT"),
+                stream(5, "10.5.0.4").replace("ESTABLISHED", "TIME_WAIT"),
+                connection("tcp", 6, OTHER, 80, OTHER),
+                connection("udp", 7, ASKED, 53, OTHER));
+
+        NetworkThread.run(host.network(), () -> {
+            try (var table = new ConnectionTable()) {
+                assertThat(table.forgetClosed(Set.of(ofLiteral(GONE), ofLiteral(OTHER))))
+                        .containsExactly(ofLiteral(GONE));
+            }
+        });
+
+        assertThat(remembered()).containsExactly(3, 5, 6, 7);
+    }
+
     /** The list has many parts, and shrinks while it is read. */
     @Test
     void thousandsAreForgottenAmongOthers() throws IOException {
-        rememberMany(IntStream.range(1, 6_000).mapToObj(port -> stream(port, "10.5.0." + (2 + port % 3))));
+        rememberMany(IntStream.rangeClosed(1, 7_000).mapToObj(port -> stream(port, "10.5.1." + port % 7)));
 
-        forget(Connections.answeredBy(ofLiteral(GONE)), Connections.answeredBy(ofLiteral(OTHER)));
+        forget(IntStream.rangeClosed(1, 6)
+                .mapToObj(task -> Connections.answeredBy(ofLiteral("10.5.1." + task)))
+                .toArray(Connections[]::new));
 
-        assertThat(remembered()).hasSize(2_000).allMatch(port -> port % 3 == 2);
+        assertThat(remembered()).hasSize(1_000).allMatch(port -> port % 7 == 0);
     }
 
     /** Clients use their ports again. All others of the list have ended meanwhile, which is no fault. */
@@ -156,17 +181,15 @@ class ConnectionTableTest {
         int many = KernelConnections.REMOVED_AT_ONCE;
         rememberMany(IntStream.rangeClosed(1, many).mapToObj(port -> stream(port, GONE)));
 
-        NetworkThread.run(host.network(), () -> {
-            try (var kernel = new KernelConnections()) {
-                var names = new ArrayList<byte[]>();
-                kernel.list(KernelConnections.IPV4, new byte[0], connection -> names.add(connection.name()));
-                assertThat(names).hasSize(many);
-                var _ = conntrack.run("", "-F");
-                remember(stream(1, OTHER), stream(2, GONE));
+        try (var kernel = kernel()) {
+            var names = new ArrayList<byte[]>();
+            kernel.list(KernelConnections.IPV4, new byte[0], connection -> names.add(connection.name()));
+            assertThat(names).hasSize(many);
+            var _ = conntrack.run("", "-F");
+            remember(stream(1, OTHER), stream(2, GONE));
 
-                kernel.remove(KernelConnections.IPV4, names);
-            }
-        });
+            kernel.remove(KernelConnections.IPV4, names);
+        }
 
         assertThat(remembered()).containsExactly(1);
     }
@@ -183,14 +206,33 @@ class ConnectionTableTest {
         assertThat(portsListed(Connection.filter(gone, true))).containsExactly(53);
     }
 
-    private List<Integer> portsListed(byte[] filter) {
+    private List<Integer> portsListed(byte[] filter) throws IOException {
         var ports = new ArrayList<Integer>();
-        NetworkThread.run(host.network(), () -> {
-            try (var kernel = new KernelConnections()) {
-                kernel.list(
-                        KernelConnections.IPV4, filter, found -> found.port().ifPresent(ports::add));
-            }
-        });
+        try (var kernel = kernel()) {
+            kernel.list(KernelConnections.IPV4, filter, found -> found.port().ifPresent(ports::add));
+        }
         return ports;
+    }
+
+    private KernelConnections kernel() {
+        var opened = new ArrayList<KernelConnections>();
+        NetworkThread.run(host.network(), () -> opened.add(new KernelConnections()));
+        return opened.getFirst();
+    }
+
+    @Test
+    void onlyKernelsThatCanDoItAreAskedForAnAnsweringAddress() {
+        assertThat(List.of("4.19.0-6", "5.4.0", "5.10.0-8-amd64", "5.14.0-503.el9", "5.16.0", "6.1.0-18", "10.0", ""))
+                .filteredOn(Connection::filtersByAnswers)
+                .containsExactly("5.16.0", "6.1.0-18", "10.0");
+    }
+
+    @Test
+    void whatTheKernelRefusesIsSaid() {
+        try (var kernel = kernel()) {
+            assertThatIOException()
+                    .isThrownBy(() -> kernel.remove(KernelConnections.IPV4, List.of(NetlinkMessages.nested(2))))
+                    .withMessageContaining("refused to remove a connection with errno 22");
+        }
     }
 }

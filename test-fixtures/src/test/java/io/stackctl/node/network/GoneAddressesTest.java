@@ -66,11 +66,12 @@ class GoneAddressesTest {
     }
 
     @Test
-    void anAddressIsGivenWhileATaskHasItOfWhicheverKind() {
-        var tasks = picture(Map.of("10.0.1.5", THERE));
-        assertThat(Stream.of("10.0.1.5", "fd00:1:2:3::a00:105", "10.0.1.6", "fd00:1:2:3::a00:106")
-                        .map(address -> GoneAddresses.isGiven(tasks, InetAddress.ofLiteral(address))))
-                .containsExactly(true, true, false, false);
+    void anAddressIsGivenAnewWhenAnotherTaskHasItThanBefore() {
+        var before = picture(Map.of("10.0.1.5", THERE, "10.0.1.6", THERE, "10.0.1.7", THERE));
+        var after = picture(Map.of("10.0.1.5", THERE, "10.0.1.6", HERE, "10.0.1.8", HERE));
+        assertThat(Stream.of("10.0.1.5", "10.0.1.6", "10.0.1.7", "10.0.1.8", "fd00::a00:105", "fd00::a00:108"))
+                .filteredOn(address -> GoneAddresses.isGivenAnew(before, after, InetAddress.ofLiteral(address)))
+                .containsExactly("10.0.1.6", "10.0.1.8", "fd00::a00:108");
     }
 
     @Test

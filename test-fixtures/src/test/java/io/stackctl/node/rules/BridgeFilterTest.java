@@ -12,13 +12,34 @@ import org.junit.jupiter.api.Test;
 @Tag("e2e")
 class BridgeFilterTest {
     private static final String OF_ALL_BRIDGES = "/proc/sys/net/bridge/bridge-nf-call-iptables";
+    private static final String NODE =
+            "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '%s' '%s'"
+                    .formatted(
+                            System.getProperty("java.home"),
+                            System.getProperty("java.class.path"),
+                            Node.class.getName());
 
     /** A process on the host, for it reads and writes that one's /sys. */
     static final class Node {
         private Node() {}
 
-        public static void main(String[] arguments) throws IOException {
-            new Firewall(new NodeId("test")).follow(ServiceAddressTest.rules(address("10.5.0.2")));
+        public static void main(String[] arguments) {
+            var firewall = new Firewall(new NodeId("test"));
+            try {
+                firewall.follow(ServiceAddressTest.rules(address("10.5.0.2")));
+            } catch (IOException refused) {
+                System.out.println(refused.getMessage());
+            }
+            System.out.println("follows: " + !firewall.isStale());
+        }
+    }
+
+    @Test
+    void aNodeThatCannotMakeItsBridgeAnswerForServicesDoesNotFollow() {
+        try (var hosts = WiredHosts.of("host 1\nbridge 1 br-0123456789ab 10.5.0\n")) {
+            assertThat(hosts.read("h1", "mount -o remount,bind,ro /sys && " + NODE))
+                    .contains("nf_call_iptables", "follows: false");
+            assertThat(hosts.read("h1", NODE)).contains("follows: true");
         }
     }
 
@@ -36,13 +57,7 @@ class BridgeFilterTest {
                 """)) {
             hosts.run("h1", "echo 0 > " + OF_ALL_BRIDGES);
 
-            hosts.run(
-                    "h1",
-                    "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' '%s'"
-                            .formatted(
-                                    System.getProperty("java.home"),
-                                    System.getProperty("java.class.path"),
-                                    Node.class.getName()));
+            assertThat(hosts.read("h1", NODE)).contains("follows: true");
 
             assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("task 10.5.0.4");
             assertThat(hosts.ask("neighbour", "tcp", "10.6.0.2", 80, 1)).containsExactly("guest 10.6.0.3");

@@ -1,0 +1,60 @@
+package io.stackctl.node.rules;
+
+import io.stackctl.cluster.Table;
+import io.stackctl.node.tunnel.Inet;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The tasks of this node to which its rules have led new connections so far, and now lead none. */
+final class UnledTasks {
+    private UnledTasks() {}
+
+    static List<InetAddress> between(NodeRules before, NodeRules after) {
+        var left = new TreeSet<>(ofPorts(before).toList());
+        for (var bridge : before.bridges()) {
+            var now = after.bridges().stream()
+                    .filter(other -> other.name().equals(bridge.name()))
+                    .findFirst();
+            bridge.services()
+                    .forEachChange(
+                            now.map(BridgeRules::services).orElse(Table.empty()),
+                            (service, tasks) -> bridge.services().get(service).stream()
+                                    .flatMap(List::stream)
+                                    .filter(task -> !tasks.contains(task))
+                                    .forEach(left::add),
+                            service -> bridge.services().get(service).ifPresent(left::addAll));
+        }
+        ofPorts(after).forEach(left::remove);
+        left.retainAll(after.tasks());
+        // All services are looked at only when a task here has left something.
+        if (!left.isEmpty()) {
+            after.bridges().forEach(bridge -> bridge.services().forEach((_, tasks) -> tasks.forEach(left::remove)));
+        }
+        return left.stream().map(Inet::of).toList();
+    }
+
+    private static Stream<Ipv4Address> ofPorts(NodeRules rules) {
+        return rules.ports().stream()
+                .flatMap(port -> Stream.concat(port.asked().stream(), port.passed().stream()))
+                .map(Target::address);
+    }
+
+    static List<InetAddress> between(Ipv6Rules before, Ipv6Rules after) {
+        var left = new TreeSet<>(
+                led(before).filter(task -> after.tasks().contains(task)).toList());
+        led(after).forEach(left::remove);
+        return left.stream().map(Inet::of).toList();
+    }
+
+    private static Stream<Ipv6Address> led(Ipv6Rules rules) {
+        return Stream.concat(
+                rules.bridges().stream()
+                        .flatMap(bridge -> bridge.services().values().stream())
+                        .flatMap(List::stream),
+                rules.ports().stream().flatMap(port -> port.tasks().stream()).map(Ipv6Port.Target::address));
+    }
+}
