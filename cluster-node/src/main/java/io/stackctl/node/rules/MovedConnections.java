@@ -6,6 +6,7 @@ import io.stackctl.node.conntrack.Connections;
 import io.stackctl.node.conntrack.EndingConnections;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Makes what the kernel remembers of connections follow the node's rules. */
@@ -22,12 +23,17 @@ final class MovedConnections {
     void follow(NodeRules before, NodeRules after) {
         atOnce.forget(StaleConnections.between(before, after));
         ending.add(StaleConnections.leftWithProxy(before, after, new AskedAddresses(after.bridges())));
-        closing.add(UnledTasks.between(before, after));
+        leave(UnledTasks.between(before, after));
     }
 
     void follow(Ipv6Rules before, Ipv6Rules after) {
         atOnce.forget(StaleConnections.between(before, after));
-        closing.add(UnledTasks.between(before, after));
+        leave(UnledTasks.between(before, after));
+    }
+
+    /** Most of them before the node confirms, for then the task may be stopped at once. */
+    private void leave(List<InetAddress> tasks) {
+        closing.add(atOnce.forgetClosed(Set.copyOf(tasks)));
     }
 
     /** There was no table before these rules. */

@@ -7,6 +7,8 @@ import io.stackctl.spec.Ipv6Address;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The tasks of this node to which its rules have led new connections so far, and now lead none. */
@@ -14,7 +16,7 @@ final class UnledTasks {
     private UnledTasks() {}
 
     static List<InetAddress> between(NodeRules before, NodeRules after) {
-        var left = new TreeSet<>(ofPorts(before).toList());
+        var left = new TreeSet<>(targets(before, PortRules::asked).toList());
         for (var bridge : before.bridges()) {
             var now = after.bridges().stream()
                     .filter(other -> other.name().equals(bridge.name()))
@@ -28,7 +30,12 @@ final class UnledTasks {
                                     .forEach(left::add),
                             service -> bridge.services().get(service).ifPresent(left::addAll));
         }
-        ofPorts(after).forEach(left::remove);
+        // A task stays among those for what others pass on until it is stopped: that it has left the rest counts
+        // already.
+        var passed = targets(before, PortRules::passed).collect(Collectors.toSet());
+        targets(after, PortRules::passed).forEach(passed::remove);
+        left.addAll(passed);
+        targets(after, PortRules::asked).forEach(left::remove);
         left.retainAll(after.tasks());
         // All services are looked at only when a task here has left something.
         if (!left.isEmpty()) {
@@ -37,9 +44,9 @@ final class UnledTasks {
         return left.stream().map(Inet::of).toList();
     }
 
-    private static Stream<Ipv4Address> ofPorts(NodeRules rules) {
+    private static Stream<Ipv4Address> targets(NodeRules rules, Function<PortRules, List<Target>> which) {
         return rules.ports().stream()
-                .flatMap(port -> Stream.concat(port.asked().stream(), port.passed().stream()))
+                .flatMap(port -> which.apply(port).stream())
                 .map(Target::address);
     }
 

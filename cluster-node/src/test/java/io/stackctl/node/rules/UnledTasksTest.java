@@ -32,15 +32,18 @@ class UnledTasksTest {
     }
 
     @Test
-    void aTaskHereIsUnledOnceItHasLeftServiceAndPortInWhicheverOrder() {
-        var both = rules(List.of(HERE, ELSEWHERE), List.of(HERE));
+    void aTaskHereIsUnledWhenItLeavesItsServiceAndAgainWhenNothingIsPassedOnToIt() {
+        var serving = rules(List.of(HERE, ELSEWHERE), List.of(HERE));
+        var leaving = rules(List.of(), List.of(HERE));
         var none = rules(List.of(), List.of());
-        for (var one : List.of(rules(List.of(), List.of(HERE)), rules(List.of(HERE, ELSEWHERE), List.of()))) {
-            assertThat(UnledTasks.between(both, one)).isEmpty();
-            assertThat(UnledTasks.between(one, none)).containsExactly(InetAddress.ofLiteral("10.0.0.5"));
-        }
+        assertThat(UnledTasks.between(serving, leaving)).containsExactly(InetAddress.ofLiteral("10.0.0.5"));
+        assertThat(UnledTasks.between(leaving, none)).containsExactly(InetAddress.ofLiteral("10.0.0.5"));
+        assertThat(UnledTasks.between(serving, rules(List.of(HERE), List.of())))
+                .as("it has lost its port")
+                .isEmpty();
+        assertThat(UnledTasks.between(leaving, leaving)).isEmpty();
         assertThat(UnledTasks.between(none, none)).isEmpty();
-        assertThat(UnledTasks.between(none, both)).isEmpty();
+        assertThat(UnledTasks.between(none, serving)).isEmpty();
     }
 
     private static Ipv6Rules ipv6(Ipv6Address here, Ipv6Address led) {
