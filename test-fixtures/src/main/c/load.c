@@ -6,7 +6,7 @@
  *   load serve PORT                   answers with 2 bytes; after SIGTERM it closes each connection with its next answer, then ends
  *   load ask HOST PORT FOLDER KIND... begins when FOLDER has a file `begin`, ends with a file `stop`, writes `counts`, then `ended`;
  *                                     while there is a file `pause` it has no connections, and says so with `resting=1`;
- *                                     a number in `begin` is that of the threads of each kind
+ *                                     `begin` holds the number of threads of each kind
  *
  * The kinds of requests: new (a connection each), kept (many on one connection), datagram (a socket each), flow (all from one socket).
  */
@@ -27,7 +27,6 @@
 #include <unistd.h>
 
 enum {
-  THREADS_OF_A_KIND = 2,
   MOST_THREADS_OF_A_KIND = 16,
   PAUSE_MS = 40,
   /* A kept connection is left after so many requests, so that they are spread over all servers again. */
@@ -343,9 +342,9 @@ static void await_server(struct kind *kind) {
 static int threads_of_a_kind(void) {
   int wanted = 0;
   FILE *file = fopen("begin", "r");
-  if (file && fscanf(file, "%d", &wanted) != 1) wanted = 0;
-  if (file) fclose(file);
-  return wanted > 0 && wanted <= MOST_THREADS_OF_A_KIND ? wanted : THREADS_OF_A_KIND;
+  if (!file || fscanf(file, "%d", &wanted) != 1 || wanted < 1 || wanted > MOST_THREADS_OF_A_KIND) die("the number in begin");
+  fclose(file);
+  return wanted;
 }
 
 int main(int count, char **words) {
