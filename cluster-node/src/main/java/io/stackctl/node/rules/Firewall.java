@@ -166,7 +166,7 @@ public final class Firewall {
 
     /**
      * Ends the connections that these addresses answered: what a client sends next begins anew, at a task that does not know it and says
-     * so. Returns at once, for it may take a while and nobody has to wait.
+     * so. Returns at once, for it may take a while; see {@link #awaitEnd}.
      */
     public void end(Collection<Ipv4Address> gone) {
         endAnsweredBy(gone.stream().map(Inet::of));

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The tasks of this node to which its rules have led new connections so far, and now lead none. */
+/** The tasks of this node that leave: its rules lead no client there any more, at most what other nodes still pass on. */
 final class UnledTasks {
     private UnledTasks() {}
 
@@ -30,8 +30,7 @@ final class UnledTasks {
                                     .forEach(left::add),
                             service -> bridge.services().get(service).ifPresent(left::addAll));
         }
-        // A task stays among those for what others pass on until it is stopped: that it has left the rest counts
-        // already.
+        // Others may pass connections on to it until it is stopped; when that ends, it counts once more.
         var passed = targets(before, PortRules::passed).collect(Collectors.toSet());
         targets(after, PortRules::passed).forEach(passed::remove);
         left.addAll(passed);
