@@ -6,9 +6,9 @@ import static io.stackctl.node.conntrack.NetlinkMessages.find;
 import static io.stackctl.node.conntrack.NetlinkMessages.joined;
 import static io.stackctl.node.conntrack.NetlinkMessages.nested;
 
+import io.stackctl.node.tunnel.Inet;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
@@ -119,12 +119,8 @@ record Connection(ByteBuffer attributes) {
 
     private InetAddress address(int direction, int ipv4, int ipv6) {
         var addresses = find(tuple(direction), ADDRESSES).orElseThrow();
-        try {
-            return InetAddress.getByAddress(
-                    bytes(find(addresses, ipv4).or(() -> find(addresses, ipv6)).orElseThrow()));
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException("an address of the kernel has four bytes, or sixteen", e);
-        }
+        return Inet.of(
+                bytes(find(addresses, ipv4).or(() -> find(addresses, ipv6)).orElseThrow()));
     }
 
     private ByteBuffer tuple(int direction) {

@@ -80,7 +80,7 @@ final class KernelConnections implements AutoCloseable {
     private static void require(boolean done, String what, NetlinkMessages.Message answer) throws IOException {
         if (!done) {
             throw new IOException("the kernel refused to " + what + " with errno " + answer.errno()
-                    + "; it needs the module nf_conntrack_netlink");
+                    + "; that takes its module nf_conntrack_netlink, and a daemon with CAP_NET_ADMIN");
         }
     }
 

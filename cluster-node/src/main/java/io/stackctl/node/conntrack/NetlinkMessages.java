@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The form that all messages of netfilter have: a header, then attributes, each with its length and type. See {@code linux/netlink.h}. */
 final class NetlinkMessages {
-    static final int REQUEST = 0x1;
+    private static final int REQUEST = 0x1;
     static final int ACKNOWLEDGE = 0x4;
     static final int DUMP = 0x300;
 

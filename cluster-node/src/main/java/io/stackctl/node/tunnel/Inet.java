@@ -21,7 +21,8 @@ public final class Inet {
                 .array());
     }
 
-    private static InetAddress of(byte[] address) {
+    /** {@code address}: four bytes, or sixteen. */
+    public static InetAddress of(byte[] address) {
         try {
             return InetAddress.getByAddress(address);
         } catch (UnknownHostException e) {

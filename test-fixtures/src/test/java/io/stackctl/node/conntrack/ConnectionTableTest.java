@@ -227,6 +227,42 @@ class ConnectionTableTest {
                 .containsExactly("5.16.0", "6.1.0-18", "10.0");
     }
 
+    /** A process that has connections forgotten twice, and says when it is through. */
+    static final class Node {
+        private Node() {}
+
+        public static void main(String[] arguments) {
+            try (var table = new ConnectionTable()) {
+                table.forget(List.of(Connections.answeredBy(ofLiteral(GONE))));
+                System.out.println("goes on with " + table.forgetClosed(Set.of(ofLiteral(GONE))));
+            }
+        }
+    }
+
+    @Test
+    void aNodeThatTheKernelRefusesSaysSoOnceAndGoesOn() throws IOException {
+        remember(stream(1, GONE));
+        var words = new ArrayList<>(host.entrance());
+        words.addAll(List.of(
+                Commands.path("setpriv", "util-linux"),
+                "--bounding-set=-net_admin",
+                "--inh-caps=-net_admin",
+                System.getProperty("java.home") + "/bin/java"));
+
+        var said = HostProgram.of(words)
+                .run(
+                        "",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Node.class.getName());
+
+        assertThat(said)
+                .containsOnlyOnce("connections stay with tasks that have left")
+                .contains("errno 1;", "CAP_NET_ADMIN", "goes on with []");
+        assertThat(remembered()).containsExactly(1);
+    }
+
     @Test
     void whatTheKernelRefusesIsSaid() {
         try (var kernel = kernel()) {
