@@ -5,36 +5,70 @@ import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.ServerSocket;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.stream.IntStream;
 
-/** Finds ports for tests: free for UDP and TCP on all addresses, and below those that the kernel gives to clients. */
+/**
+ * Finds ports for tests: free for UDP and TCP on all addresses, and below those that the kernel gives to clients. Several processes run these tests at
+ * once, and one that only looks at a port has it for that moment. So each takes from blocks of its own, as with the class of this name in
+ * {@code test-fixtures}, which this module cannot see.
+ */
 public final class FreePorts {
-    private static final int FIRST = 15_000;
-    private static final int COUNT = 15_000;
+    private static final int FIRST = 10_000;
+    private static final int BLOCK = 200;
+    private static final int BLOCKS = 40;
 
-    /** Test runs beside each other start at different places. */
-    private static final AtomicInteger NEXT =
-            new AtomicInteger((int) (ProcessHandle.current().pid() * 37 % COUNT));
+    /** A socket on the first port of a block makes the block ours until this process ends. */
+    private static final List<DatagramSocket> CLAIMS = new ArrayList<>();
+
+    private static final Queue<Integer> OURS = new ArrayDeque<>();
 
     private FreePorts() {}
 
-    public static int next() {
-        while (true) {
-            int port = FIRST + NEXT.getAndIncrement() % COUNT;
-            if (isFree(port)) {
-                return port;
+    public static synchronized int next() {
+        try {
+            while (true) {
+                if (OURS.isEmpty()) {
+                    claimBlock();
+                }
+                int port = OURS.remove();
+                if (isFree(port)) {
+                    return port;
+                }
             }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 
-    private static boolean isFree(int port) {
+    private static void claimBlock() throws IOException {
+        for (int block = FIRST; block < FIRST + BLOCKS * BLOCK; block += BLOCK) {
+            if (claim(block)) {
+                IntStream.range(block + 1, block + BLOCK).forEach(OURS::add);
+                return;
+            }
+        }
+        throw new IllegalStateException("all ports from " + FIRST + " on are taken");
+    }
+
+    private static boolean claim(int block) throws IOException {
+        try {
+            CLAIMS.add(new DatagramSocket(block));
+            return true;
+        } catch (BindException _) {
+            return false;
+        }
+    }
+
+    private static boolean isFree(int port) throws IOException {
         try (var udp = new DatagramSocket(port);
                 var tcp = new ServerSocket(port)) {
             return udp.isBound() && tcp.isBound();
         } catch (BindException _) {
             return false;
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
         }
     }
 }

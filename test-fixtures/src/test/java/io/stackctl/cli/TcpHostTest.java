@@ -202,10 +202,9 @@ class TcpHostTest {
         var managers = folder.resolve("config/contexts/prod.managers");
         assertThat(managers).hasContent("127.0.0.1:2377");
 
-        var gone = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        gone.close();
+        int gone = FreePorts.next();
         var context = folder.resolve("config/contexts/prod.properties");
-        Files.writeString(context, "host=tcp://127.0.0.1:" + gone.getLocalPort() + "\n");
+        Files.writeString(context, "host=tcp://127.0.0.1:" + gone + "\n");
         Files.writeString(managers, "127.0.0.1:" + port.port() + "\n");
         assertThat(good("--context prod node ls -q").out()).isEqualTo("manager1\n");
         good("context rm -f prod");

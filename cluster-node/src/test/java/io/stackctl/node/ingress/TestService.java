@@ -1,5 +1,6 @@
 package io.stackctl.node.ingress;
 
+import io.stackctl.node.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -36,10 +37,8 @@ final class TestService implements AutoCloseable {
     }
 
     /** An address where nobody listens. */
-    static Backend absent(String id) throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            return new Backend(id, (InetSocketAddress) socket.getLocalSocketAddress());
-        }
+    static Backend absent(String id) {
+        return new Backend(id, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), FreePorts.next()));
     }
 
     private void accept(Conversation conversation) {

@@ -2,6 +2,7 @@ package io.stackctl.node.agent.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.node.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,10 +25,8 @@ class OpenPortsTest {
 
     @Test
     void aPortWithoutAListenerIsNotOpen() throws IOException {
-        int port;
-        try (var closed = new ServerSocket(0)) {
-            port = closed.getLocalPort();
-        }
+        int port = FreePorts.next();
+        new ServerSocket(port).close();
         var open = OpenPorts.of(SELF);
         assertThat(open.outside()).doesNotContain(port);
         assertThat(open.loopback()).doesNotContain(port);
