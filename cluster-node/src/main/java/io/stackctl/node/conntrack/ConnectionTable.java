@@ -30,6 +30,17 @@ public final class ConnectionTable implements AutoCloseable {
     private String trouble = "";
     private boolean closed;
 
+    /** Why the kernel does not let this process at its connections; empty where it does. */
+    public static Optional<String> refusal() {
+        try (var kernel = new KernelConnections()) {
+            // A filter that next to nothing passes.
+            kernel.list(KernelConnections.IPV6, Connection.filter(Optional.empty(), true), _ -> {});
+            return Optional.empty();
+        } catch (IOException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        }
+    }
+
     /**
      * What was remembered of them begins anew with the next packet. Where the kernel's list cannot be had, the log says so, and they stay
      * where they are.

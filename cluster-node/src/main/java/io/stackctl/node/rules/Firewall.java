@@ -1,6 +1,7 @@
 package io.stackctl.node.rules;
 
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.conntrack.ConnectionTable;
 import io.stackctl.node.tunnel.HostProgram;
 import io.stackctl.node.tunnel.Inet;
 import io.stackctl.node.tunnel.Tunnels;
@@ -222,7 +223,8 @@ public final class Firewall {
         try {
             return new FirewallFaults(
                     DroppingChains.in(IncomingFilter.rules(nft.get()), resolverPort, tunnelPort),
-                    own.get().table().closeWait());
+                    own.get().table().closeWait(),
+                    ConnectionTable.refusal());
         } catch (IOException unreadable) {
             LOG.warn("the machine's firewall cannot be read: {}", unreadable.getMessage());
             return FirewallFaults.NONE;

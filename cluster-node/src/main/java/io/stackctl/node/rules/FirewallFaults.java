@@ -10,9 +10,10 @@ import java.util.Optional;
  *
  * @param dropping chains of others that may drop what is for the resolver or the tunnel, one line for the user each
  * @param closeWait after which the kernel forgets a connection that one side has closed; empty where our own rules say when
+ * @param connectionsRefused why the kernel does not let the daemon at the connections that it remembers
  */
-public record FirewallFaults(List<String> dropping, Optional<Duration> closeWait) {
-    public static final FirewallFaults NONE = new FirewallFaults(List.of(), Optional.empty());
+public record FirewallFaults(List<String> dropping, Optional<Duration> closeWait, Optional<String> connectionsRefused) {
+    public static final FirewallFaults NONE = new FirewallFaults(List.of(), Optional.empty(), Optional.empty());
 
     /** What lets everything of ours pass such a chain. */
     public static final String ACCEPT_RULE = "ct mark and %s == %s accept"

@@ -21,9 +21,15 @@ public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
      * @param dropping chains of others that may drop what is for the resolver or the tunnel, one line each
      * @param acceptRule what they lack, in the words of nft
      * @param closeWait after which its kernel forgets a connection that one side has closed; empty where the daemon says when
+     * @param connectionsRefused why its kernel does not let the daemon at the connections that it remembers
      */
     public record Host(
-            String name, List<String> taken, List<String> dropping, String acceptRule, Optional<Duration> closeWait) {}
+            String name,
+            List<String> taken,
+            List<String> dropping,
+            String acceptRule,
+            Optional<Duration> closeWait,
+            Optional<String> connectionsRefused) {}
 
     static NodeHosts of(ProbeHostsReply reply) {
         return new NodeHosts(
@@ -37,6 +43,7 @@ public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
                 List.copyOf(host.getTakenList()),
                 List.copyOf(firewall.getDroppingList()),
                 firewall.getAcceptRule(),
-                Optional.of(Duration.ofSeconds(firewall.getCloseWaitSeconds())).filter(Duration::isPositive));
+                Optional.of(Duration.ofSeconds(firewall.getCloseWaitSeconds())).filter(Duration::isPositive),
+                Optional.of(firewall.getConnectionsRefused()).filter(words -> !words.isEmpty()));
     }
 }

@@ -36,6 +36,11 @@ public final class HostChecks {
                                     + time.toSeconds() + " s",
                             "run there: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait="
                                     + Limits.CLOSE_WAIT.toSeconds())));
+            host.connectionsRefused()
+                    .ifPresent(words -> found.add(Finding.warn(
+                            CHECK,
+                            "on " + host.name() + " connections stay with tasks that have left: " + words,
+                            "run there: modprobe nf_conntrack_netlink")));
         }
         return found.isEmpty()
                 ? List.of(Finding.ok(

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class HostChecksTest {
     private static List<Finding> found(List<String> dropping, Optional<Duration> closeWait) {
-        return HostChecks.of(List.of(new NodeHosts.Host("m1", List.of(), dropping, "ct mark 1 accept", closeWait)), 2);
+        return HostChecks.of(
+                List.of(new NodeHosts.Host("m1", List.of(), dropping, "ct mark 1 accept", closeWait, Optional.empty())),
+                2);
     }
 
     @Test
@@ -20,6 +22,16 @@ class HostChecksTest {
                         HostChecks.CHECK,
                         "on m1 chain input may drop",
                         "make this the first rule of that chain: ct mark 1 accept"));
+    }
+
+    @Test
+    void aKernelThatKeepsItsConnectionsFromTheDaemonIsNamed() {
+        var host = new NodeHosts.Host("m1", List.of(), List.of(), "", Optional.empty(), Optional.of("refused"));
+        assertThat(HostChecks.of(List.of(host), 1))
+                .containsExactly(Finding.warn(
+                        HostChecks.CHECK,
+                        "on m1 connections stay with tasks that have left: refused",
+                        "run there: modprobe nf_conntrack_netlink"));
     }
 
     @Test

@@ -236,6 +236,7 @@ class ConnectionTableTest {
                 table.forget(List.of(Connections.answeredBy(ofLiteral(GONE))));
                 System.out.println("goes on with " + table.forgetClosed(Set.of(ofLiteral(GONE))));
             }
+            System.out.println("is refused: " + ConnectionTable.refusal().isPresent());
         }
     }
 
@@ -259,8 +260,14 @@ class ConnectionTableTest {
 
         assertThat(said)
                 .containsOnlyOnce("connections stay with tasks that have left")
-                .contains("errno 1;", "CAP_NET_ADMIN", "goes on with []");
+                .contains("errno 1;", "CAP_NET_ADMIN", "goes on with []", "is refused: true");
         assertThat(remembered()).containsExactly(1);
+    }
+
+    @Test
+    void aNodeThatTheKernelLetsAtItsConnectionsHasNothingToTell() {
+        NetworkThread.run(
+                host.network(), () -> assertThat(ConnectionTable.refusal()).isEmpty());
     }
 
     @Test

@@ -43,6 +43,7 @@ public final class HostProber {
                     .addAllDropping(faults.dropping())
                     .setAcceptRule(FirewallFaults.ACCEPT_RULE);
             faults.closeWait().ifPresent(time -> message.setCloseWaitSeconds(time.toSeconds()));
+            faults.connectionsRefused().ifPresent(message::setConnectionsRefused);
             report.setFirewall(message);
         }
         return report.build();
