@@ -197,11 +197,10 @@ public final class Firewall {
     }
 
     /**
-     * Puts back what others have taken away. That takes several programs, and seconds while an engine changes its own rules: changes are
-     * followed meanwhile.
+     * Puts back what others have taken away; service addresses come with the next {@link #follow(NodeRules)}. That takes several programs, and
+     * seconds while an engine changes its own rules: changes are followed meanwhile.
      */
     public void check() throws IOException {
-
         var own = inUse();
         if (own.isPresent()) {
             var now = accept(own.get(), Optional.of(forwarding()));
@@ -210,6 +209,7 @@ public final class Firewall {
             }
             own.get().table().check();
             own.get().ipv6().check();
+            own.get().bridges().check();
         }
     }
 

@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Makes the bridges of this node answer for service addresses: each has those of its network as its own, so that whoever asks for one
@@ -25,7 +27,8 @@ final class ServiceBridges {
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
     /** In lines of {@code ip -oneline address show}: an address that stands for itself. */
-    private static final Pattern SINGLE = Pattern.compile("\\sinet (\\d+\\.\\d+\\.\\d+\\.\\d+)(?:/32)?\\s");
+    private static final Pattern SINGLE =
+            Pattern.compile("(?m)^\\d+: (\\S+)\\s+inet (\\d+\\.\\d+\\.\\d+\\.\\d+)(?:/32)?\\s");
 
     private final HostProgram ip;
     private final Map<String, Known> known = new HashMap<>();
@@ -38,7 +41,7 @@ final class ServiceBridges {
     }
 
     /** A bridge that the engine has not made yet is left out: whoever makes it calls this again. */
-    void follow(List<BridgeRules> bridges) throws IOException {
+    synchronized void follow(List<BridgeRules> bridges) throws IOException {
         var lines = new ArrayList<String>();
         var next = new HashMap<String, Known>();
         for (var bridge : bridges) {
@@ -51,6 +54,30 @@ final class ServiceBridges {
         known.clear();
         ip.doAll(lines);
         known.putAll(next);
+    }
+
+    /** Finds the bridges from which others have taken addresses away: the next {@link #follow} puts them back. */
+    void check() throws IOException {
+        if (hasAddresses()) {
+            // Not under the lock, so that no change waits. One that comes meanwhile only has its bridge read again.
+            forgetIncomplete(SINGLE.matcher(ip.list("-oneline", "-4", "address", "show"))
+                    .results()
+                    .map(line -> line.group(1) + " " + line.group(2))
+                    .collect(Collectors.toSet()));
+        }
+    }
+
+    private synchronized boolean hasAddresses() {
+        return known.values().stream().anyMatch(bridge -> !bridge.services().isEmpty());
+    }
+
+    /** {@code there}: a bridge's name and an address, each. */
+    private synchronized void forgetIncomplete(Set<String> there) {
+        known.entrySet()
+                .removeIf(bridge -> !bridge.getValue()
+                        .services()
+                        .keys()
+                        .allMatch(address -> there.contains(bridge.getKey() + " " + address)));
     }
 
     private Known follow(BridgeRules bridge, Path folder, List<String> lines) throws IOException {
@@ -74,7 +101,7 @@ final class ServiceBridges {
         var found = Table.<Ipv4Address, List<Ipv4Address>>empty();
         var lines = SINGLE.matcher(ip.run("", "-oneline", "-4", "address", "show", "dev", bridge));
         while (lines.find()) {
-            var address = Ipv4Address.parse(lines.group(1));
+            var address = Ipv4Address.parse(lines.group(2));
             found = address.isPresent() ? found.with(address.get(), List.of()) : found;
         }
         return found;

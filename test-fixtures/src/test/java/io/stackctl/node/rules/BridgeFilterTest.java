@@ -4,6 +4,7 @@ import static io.stackctl.node.rules.ServiceAddressTest.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.tunnel.HostProgram;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,12 +13,12 @@ import org.junit.jupiter.api.Test;
 @Tag("e2e")
 class BridgeFilterTest {
     private static final String OF_ALL_BRIDGES = "/proc/sys/net/bridge/bridge-nf-call-iptables";
-    private static final String NODE =
-            "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '%s' '%s'"
-                    .formatted(
-                            System.getProperty("java.home"),
-                            System.getProperty("java.class.path"),
-                            Node.class.getName());
+    private static final String NODE = command(Node.class);
+
+    private static String command(Class<?> main) {
+        return "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '%s' '%s'"
+                .formatted(System.getProperty("java.home"), System.getProperty("java.class.path"), main.getName());
+    }
 
     /** A process on the host, for it reads and writes that one's /sys. */
     static final class Node {
@@ -31,6 +32,37 @@ class BridgeFilterTest {
                 System.out.println(refused.getMessage());
             }
             System.out.println("follows: " + !firewall.isStale());
+        }
+    }
+
+    /** One from whose bridge somebody takes the service's address, before it looks as a daemon does every few seconds. */
+    static final class RobbedNode {
+        private RobbedNode() {}
+
+        public static void main(String[] arguments) throws IOException {
+            var firewall = new Firewall(new NodeId("test"));
+            var rules = ServiceAddressTest.rules(address("10.5.0.2"));
+            firewall.follow(rules);
+            var _ = HostProgram.find("ip")
+                    .orElseThrow()
+                    .run("", "address", "del", "10.5.0.100/32", "dev", "br-0123456789ab");
+            firewall.check();
+            firewall.follow(rules);
+            System.out.println("has looked");
+        }
+    }
+
+    @Test
+    void aServiceAddressThatSomebodyTakesFromTheBridgeIsPutBack() {
+        try (var hosts = WiredHosts.of("""
+                host 1
+                bridge 1 br-0123456789ab 10.5.0
+                container 1 br-0123456789ab 10.5.0.2 task
+                container 1 br-0123456789ab 10.5.0.4 client
+                """)) {
+            assertThat(hosts.read("h1", command(RobbedNode.class))).contains("has looked");
+
+            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("task 10.5.0.4");
         }
     }
 
