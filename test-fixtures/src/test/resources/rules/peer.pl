@@ -3,21 +3,23 @@ use strict; use warnings; use IO::Socket::INET; use IO::Socket::IP; use IO::Sele
 #   the line "release" has it say "late" on all such connections.
 # ask tcp|udp HOST PORT [COUNT]: what each new connection hears.
 # talk tcp|udp HOST PORT [FROM]: one connection, from that port; passes on what it reads, and tells the answers. "shut" closes its side, "hear" only listens.
-# A HOST or ADDRESS with colons is of IPv6. Without an ADDRESS connections of both kinds are served; datagrams are of IPv4.
+# A HOST or ADDRESS with colons is of IPv6. Without an ADDRESS both kinds are served.
 my ($verb, @a) = @ARGV; $| = 1; $SIG{PIPE} = 'IGNORE';
 if ($verb eq 'serve') {
     my ($name, $port, $address) = @a;
     my $ipv4 = ($address // '') =~ /:/ ? undef : $address;
     my $tcp = IO::Socket::INET->new(LocalAddr => $ipv4, LocalPort => $port, Listen => 64, ReuseAddr => 1) or die $!;
     my $tcp6 = defined $ipv4 ? 0 : IO::Socket::IP->new(LocalHost => '::', LocalPort => $port, Listen => 64, ReuseAddr => 1, V6Only => 1) || 0;
+    my $udp6 = defined $ipv4 ? 0 : IO::Socket::IP->new(LocalHost => '::', LocalPort => $port, Proto => 'udp', V6Only => 1) || 0;
     # Last: who sees it in the kernel's list knows that all listen.
     my $udp = IO::Socket::INET->new(LocalAddr => $ipv4, LocalPort => $port, Proto => 'udp') or die $!;
-    my $all = IO::Select->new($tcp, $udp, $tcp6 || ());
+    my $all = IO::Select->new($tcp, $udp, $tcp6 || (), $udp6 || ());
     my %stay;
     while (1) {
         for my $s ($all->can_read) {
             if ($s == $tcp || $s == $tcp6) { my $c = $s->accept or next; $all->add($c); }
             elsif ($s == $udp) { my $from = $udp->recv(my $x, 100); my (undef, $ip) = sockaddr_in($from); $udp->send("$name " . inet_ntoa($ip), 0, $from); }
+            elsif ($s == $udp6) { my $from = $udp6->recv(my $x, 100); $udp6->send("$name " . $udp6->peerhost, 0, $from); }
             elsif (sysread($s, my $x, 100)) {
                 $stay{$s} = $s if $x =~ /stay/;
                 if ($x =~ /release/) { syswrite($_, "late\n") for values %stay; }

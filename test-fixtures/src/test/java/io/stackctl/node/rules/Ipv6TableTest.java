@@ -75,9 +75,13 @@ class Ipv6TableTest {
 
     /** {@code tasks}: of the one service, which also publishes port 8080. */
     private static Ipv6Rules rules(String... tasks) {
+        return rulesFor("tcp", tasks);
+    }
+
+    private static Ipv6Rules rulesFor(String protocol, String... tasks) {
         var behind = Stream.of(tasks).map(Ipv6TableTest::address).toList();
         var published = new Ipv6Port(
-                "tcp",
+                protocol,
                 8080,
                 behind.stream().map(task -> new Ipv6Port.Target(task, 80)).toList(),
                 false);
@@ -91,7 +95,7 @@ class Ipv6TableTest {
                 behind.isEmpty() ? List.of() : List.of(published),
                 Immutable.sorted(List.of(
                         address("fd00:5::2"), address("fd00:5::3"), address("fd00:5::4"), address("fd00:6::2"))),
-                Immutable.sorted(List.of("tcp . 8080")));
+                Immutable.sorted(List.of(protocol + " . 8080")));
     }
 
     private static List<String> ask(String from, String host, int port, int count) {
@@ -118,6 +122,22 @@ class Ipv6TableTest {
         table.hold(rules("fd00:5::2"));
         assertThat(ask("h2", "fd00:99::1", 8080, 2)).containsOnly("one fd00:99::2");
         assertThat(ask("other", "fd00:99::1", 8080, 1)).containsExactly("one fd00:5::f1");
+    }
+
+    @Test
+    void datagramsToAPublishedPortMoveWhenTheirTaskLeaves() throws IOException {
+        var before = rulesFor("udp", "fd00:5::2");
+        var after = rulesFor("udp", "fd00:5::3");
+        table.hold(before);
+        try (var client = hosts.talk("h2", "udp", "fd00:99::1", 8080)) {
+            assertThat(client.say()).isEqualTo("one fd00:99::2");
+            table.hold(after);
+            assertThat(client.say()).as("the kernel remembers").isEqualTo("one fd00:99::2");
+
+            hosts.forget("h1", StaleConnections.between(before, after));
+
+            assertThat(client.say()).isEqualTo("two fd00:99::2");
+        }
     }
 
     @Test
