@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,6 +25,9 @@ final class KernelTable {
     /** Of the time, at most one part in so many is spent with looking at the rules. */
     private static final long LOOK_SHARE = 100;
 
+    /** But a look that a busy machine has held up must not leave the node without rules for minutes. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(25);
+
     private static final Path CLOSE_WAIT = Path.of("/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_close_wait");
 
     private final HostProgram nft;
@@ -32,7 +36,7 @@ final class KernelTable {
     private final IntUnaryOperator start;
     private boolean patient = true;
     private long looked = System.nanoTime();
-    private long lookTook;
+    private Duration pause = Duration.ZERO;
     private Optional<NodeRules> wanted = Optional.empty();
     private Optional<TableContent> held = Optional.empty();
 
@@ -148,17 +152,22 @@ final class KernelTable {
         }
         try {
             long begun = System.nanoTime();
-            if (begun - looked < LOOK_SHARE * lookTook) {
+            if (begun - looked < pause.toNanos()) {
                 return true;
             }
             boolean filled =
                     nft.run("", "list", "chain", "ip", table, TableText.LAST).contains("masquerade");
             looked = System.nanoTime();
-            lookTook = looked - begun;
+            pause = pauseAfter(Duration.ofNanos(looked - begun));
             return filled;
         } catch (HostProgram.Refusal gone) {
             return false;
         }
+    }
+
+    /** From a look at the rules that took so long to the next. */
+    static Duration pauseAfter(Duration look) {
+        return Collections.min(List.of(look.multipliedBy(LOOK_SHARE), LONGEST_PAUSE));
     }
 
     /** After which the kernel forgets a connection that one side has closed; empty where the table says when. */
