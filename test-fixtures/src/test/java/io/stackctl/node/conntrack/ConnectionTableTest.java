@@ -248,15 +248,13 @@ class ConnectionTableTest {
                 Commands.path("setpriv", "util-linux"),
                 "--bounding-set=-net_admin",
                 "--inh-caps=-net_admin",
-                System.getProperty("java.home") + "/bin/java"));
+                System.getProperty("java.home") + "/bin/java",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Node.class.getName()));
 
-        var said = HostProgram.of(words)
-                .run(
-                        "",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Node.class.getName());
+        var said = String.join("\n", Commands.output(words.toArray(String[]::new)));
 
         assertThat(said)
                 .containsOnlyOnce("connections stay with tasks that have left")

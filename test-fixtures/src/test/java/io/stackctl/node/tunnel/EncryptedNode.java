@@ -26,7 +26,7 @@ import java.util.Map;
  */
 final class EncryptedNode {
     private static final NetworkId NETWORK = new NetworkId("encrypted");
-    private static final Path KEYS = Path.of("/tmp");
+    private static final Path KEYS = Path.of("/run");
     private static final Path WG = Path.of("/usr/bin/wg");
     /** An emulated processor is slow. */
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -1,0 +1,69 @@
+package io.stackctl.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.lab.EmulatedMachine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/** What a node asks of its kernel holds for the kernels that users have, whichever the machine has that tests. */
+@Tag("kernels")
+class DebianKernelsTest {
+    /** Those that need no engine. */
+    private static final List<String> TESTS = List.of(
+            "conntrack.ConnectionTableTest",
+            "rules.ServiceAddressTest",
+            "rules.PublishedPortsTest",
+            "rules.StrangersTest",
+            "rules.Ipv6TableTest",
+            "rules.QuietConnectionsTest",
+            "rules.JoinedContainersTest");
+
+    /** Runs in the emulated machine, and tells each result at once. */
+    static final class Runner implements TestExecutionListener {
+        private Runner() {}
+
+        public static void main(String[] classes) {
+            var request = LauncherDiscoveryRequestBuilder.request()
+                    .selectors(Stream.of(classes)
+                            .map(DiscoverySelectors::selectClass)
+                            .toList())
+                    .configurationParameter("junit.jupiter.execution.timeout.testable.method.default", "5 m")
+                    .configurationParameter("junit.jupiter.execution.timeout.thread.mode.default", "separate_thread");
+            var counts = new SummaryGeneratingListener();
+            LauncherFactory.create().execute(request.build(), counts, new Runner());
+            var summary = counts.getSummary();
+            System.out.println("passed " + summary.getTestsSucceededCount() + " of " + summary.getTestsFoundCount());
+            System.exit(summary.getTotalFailureCount() == 0 ? 0 : 1);
+        }
+
+        @Override
+        public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+            System.out.println(result.getStatus() + " " + test.getDisplayName());
+            result.getThrowable().ifPresent(failure -> failure.printStackTrace(System.out));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void theTestsOfRulesAndConnectionsPass(EmulatedMachine machine) {
+        var command = new ArrayList<>(EmulatedMachine.java(Runner.class));
+        TESTS.forEach(test -> command.add("io.stackctl.node." + test));
+
+        assertThat(machine.run(command)).anyMatch(line -> line.matches("passed ([1-9]\\d*) of \\1"));
+    }
+}
