@@ -35,8 +35,9 @@ final class Ipv6Firewall {
 
     /** Puts back what others have taken away. */
     void check() throws IOException {
-        // Not under the lock: the program may wait for others, and no change is to wait with it.
+        // Not under the lock: the programs may wait for others, and no change is to wait with them.
         if (isInUse()) {
+            table.check();
             restore(accept.holdForwarded());
         }
     }
@@ -48,7 +49,6 @@ final class Ipv6Firewall {
     private synchronized void restore(boolean accepted) throws IOException {
         if (isInUse()) {
             passes = accepted;
-            table.check();
             bridges.restore(before.bridges());
         }
     }

@@ -14,6 +14,7 @@ final class Ipv6Table {
     private final HostProgram nft;
     private final String table;
     private final IntUnaryOperator start;
+    private final TableLook look;
     private boolean patient = true;
     private boolean mayBeThere = true;
     private boolean stale;
@@ -28,10 +29,11 @@ final class Ipv6Table {
         this.nft = nft;
         this.table = table;
         this.start = start;
+        this.look = new TableLook(nft, Ipv6Text.FAMILY, table);
     }
 
     /** When this returns, new connections go by these rules. */
-    void hold(Ipv6Rules rules) throws IOException {
+    synchronized void hold(Ipv6Rules rules) throws IOException {
         if (held.isPresent() && rules.equals(wanted)) {
             return;
         }
@@ -54,7 +56,7 @@ final class Ipv6Table {
     }
 
     /** Whether the kernel has taken older rules, and refuses the newest. One that never took any leads nobody astray. */
-    boolean isStale() {
+    synchronized boolean isStale() {
         return stale;
     }
 
@@ -83,26 +85,27 @@ final class Ipv6Table {
         }
     }
 
-    /** Puts back what somebody has taken away. */
+    /** Puts back what somebody has taken away. For one thread at a time; no change waits for its look. */
     void check() throws IOException {
-        if (held.isPresent() && !isThere()) {
-            LOG.warn("the table {} for IPv6 was taken away by somebody else, and is made anew", table);
+        if (isHeld() && !look.isWhole()) {
+            restore();
+        }
+    }
+
+    private synchronized boolean isHeld() {
+        return held.isPresent();
+    }
+
+    private synchronized void restore() throws IOException {
+        if (held.isPresent()) {
+            LOG.warn("the table {} for IPv6 was changed by somebody else, and is made anew", table);
             held = Optional.empty();
             hold(wanted);
         }
     }
 
-    private boolean isThere() throws IOException {
-        try {
-            var _ = nft.run("", "--terse", "list", "set", Ipv6Text.FAMILY, table, Ipv6Text.BRIDGES);
-            return true;
-        } catch (HostProgram.Refusal none) {
-            return false;
-        }
-    }
-
     /** Takes the table away, also that of an earlier life of the daemon. */
-    void remove() throws IOException {
+    synchronized void remove() throws IOException {
         if (mayBeThere) {
             held = Optional.empty();
             remove(nft, table);

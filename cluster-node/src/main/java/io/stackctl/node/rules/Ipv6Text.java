@@ -15,7 +15,7 @@ final class Ipv6Text {
     static final String FAMILY = "ip6";
 
     /** The set of the node's own bridges that have IPv6 addresses. */
-    static final String BRIDGES = "bridges";
+    private static final String BRIDGES = TableText.BRIDGES;
 
     private static final String OURS = ConnectionMark.text(ConnectionMark.OURS);
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,21 +21,14 @@ import org.slf4j.LoggerFactory;
 final class KernelTable {
     private static final Logger LOG = LoggerFactory.getLogger(KernelTable.class);
 
-    /** Of the time, at most one part in so many is spent with looking at the rules. */
-    private static final long LOOK_SHARE = 100;
-
-    /** But a look that a busy machine has held up must not leave the node without rules for minutes. */
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(25);
-
     private static final Path CLOSE_WAIT = Path.of("/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_close_wait");
 
     private final HostProgram nft;
     private final String table;
     private final String transit;
     private final IntUnaryOperator start;
+    private final TableLook look;
     private boolean patient = true;
-    private long looked = System.nanoTime();
-    private Duration pause = Duration.ZERO;
     private Optional<NodeRules> wanted = Optional.empty();
     private Optional<TableContent> held = Optional.empty();
 
@@ -50,6 +42,7 @@ final class KernelTable {
         this.table = table;
         this.transit = transit;
         this.start = start;
+        this.look = new TableLook(nft, "ip", table);
     }
 
     /** Fails where the kernel or the program lacks something that the table needs; nothing is changed. */
@@ -71,12 +64,7 @@ final class KernelTable {
 
     /** Whether the kernel has it, maybe from an earlier life of the daemon. */
     boolean isThere() throws IOException {
-        try {
-            var _ = nft.run("", "--terse", "list", "set", "ip", table, TableText.BRIDGES);
-            return true;
-        } catch (HostProgram.Refusal none) {
-            return false;
-        }
+        return look.isThere();
     }
 
     /** When this returns, new connections go by these rules. */
@@ -125,7 +113,7 @@ final class KernelTable {
 
     /** Puts back what somebody has taken away, such as {@code nft flush ruleset} does. For one thread at a time; no change waits for its look. */
     void check() throws IOException {
-        if (isHeld() && !isWhole()) {
+        if (isHeld() && !look.isWhole()) {
             restore();
         }
     }
@@ -140,34 +128,6 @@ final class KernelTable {
             held = Optional.empty();
             hold(wanted.orElseThrow());
         }
-    }
-
-    /**
-     * Whoever flushes rules takes the table away, as a rule, and that is seen at little cost. Whether it is there without its rules is
-     * looked at more seldom the longer it takes: the program reads all of a table to show one chain.
-     */
-    private boolean isWhole() throws IOException {
-        if (!isThere()) {
-            return false;
-        }
-        try {
-            long begun = System.nanoTime();
-            if (begun - looked < pause.toNanos()) {
-                return true;
-            }
-            boolean filled =
-                    nft.run("", "list", "chain", "ip", table, TableText.LAST).contains("masquerade");
-            looked = System.nanoTime();
-            pause = pauseAfter(Duration.ofNanos(looked - begun));
-            return filled;
-        } catch (HostProgram.Refusal gone) {
-            return false;
-        }
-    }
-
-    /** From a look at the rules that took so long to the next. */
-    static Duration pauseAfter(Duration look) {
-        return Collections.min(List.of(look.multipliedBy(LOOK_SHARE), LONGEST_PAUSE));
     }
 
     /** After which the kernel forgets a connection that one side has closed; empty where the table says when. */

@@ -3,10 +3,13 @@ package io.stackctl.node.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.fixtures.Await;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv6Address;
 import io.stackctl.spec.Ipv6Subnet;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -206,6 +209,22 @@ class Ipv6TableTest {
 
         table.hold(good);
         assertThat(table.isStale()).isFalse();
+    }
+
+    @Test
+    void aTableThatSomebodyEmptiesIsFilledAgain() throws IOException {
+        table.hold(rules("fd00:5::2"));
+        hosts.run("h1", "nft flush table ip6 test");
+        assertThat(ask("client", SERVICE, 80, 1)).containsExactly("refused");
+
+        Await.until("its rules are back", Duration.ofSeconds(60), () -> {
+            try {
+                table.check();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return ask("client", SERVICE, 80, 1).equals(List.of("one fd00:5::4"));
+        });
     }
 
     @Test
