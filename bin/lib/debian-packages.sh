@@ -77,7 +77,10 @@ install_for_engines() {
   needed=
   has_program dockerd && has_program iptables || needed=$(packages_of_engine)
   needed="$needed $(missing_of_network)"
-  command -v busybox >/dev/null 2>&1 && busybox --list 2>/dev/null | grep -qx httpd || needed="$needed busybox-static"
+  # Images and the emulated machine have no libraries for it.
+  has_program busybox && busybox --list 2>/dev/null | grep -qx httpd && ! ldd "$(command -v busybox)" >/dev/null 2>&1 ||
+    needed="$needed busybox-static"
+  has_program modprobe || needed="$needed kmod"
   has_program conntrack || needed="$needed conntrack"
   has_program docker-registry || needed="$needed docker-registry"
   has_program gcc && [ -e /usr/include/stdio.h ] || needed="$needed gcc libc6-dev"

@@ -1,6 +1,4 @@
 # Functions that make hosts out of namespaces, each with an address 192.0.2.N, and containers on bridges of theirs. PEER is the server of the containers.
-# As a daemon does.
-[ -d /proc/sys/net/bridge ] || modprobe br_netfilter
 mount -t tmpfs tmpfs /run
 mkdir -p /run/netns
 ip link set lo up

@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,9 @@ public final class FreePorts {
 
     private static boolean isFree(int port) throws IOException {
         try (var udp = new DatagramSocket(port);
-                var tcp = new ServerSocket(port)) {
+                var tcp = new Socket()) {
+            tcp.setReuseAddress(true);
+            tcp.bind(new InetSocketAddress(port));
             return udp.isBound() && tcp.isBound();
         } catch (BindException _) {
             return false;

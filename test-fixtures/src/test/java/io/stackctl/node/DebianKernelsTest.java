@@ -30,7 +30,10 @@ class DebianKernelsTest {
             "rules.StrangersTest",
             "rules.Ipv6TableTest",
             "rules.QuietConnectionsTest",
-            "rules.JoinedContainersTest");
+            "rules.JoinedContainersTest",
+            "rules.BridgeFilterTest",
+            "rules.AskedAddressesTest",
+            "rules.InputRuleTest");
 
     /** Runs in the emulated machine, and tells each result at once. */
     static final class Runner implements TestExecutionListener {

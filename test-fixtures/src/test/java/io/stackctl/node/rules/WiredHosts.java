@@ -29,6 +29,8 @@ final class WiredHosts implements AutoCloseable {
     /** {@code script}: calls of the functions in {@code hosts.sh}. */
     static WiredHosts of(String script) {
         var _ = Commands.path("perl", "perl-base");
+        // Has the kernel load it, as a daemon does: no engine may have run here before.
+        var _ = BridgeFilter.isThere();
         try {
             var log = Files.createTempFile("wired-hosts", ".log");
             var whole = "PEER=" + PEER + "\n" + Files.readString(SCRIPTS.resolve("hosts.sh")) + script;
