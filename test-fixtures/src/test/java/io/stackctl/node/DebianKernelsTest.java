@@ -2,6 +2,7 @@ package io.stackctl.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.fixtures.engine.Commands;
 import io.stackctl.fixtures.lab.EmulatedMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +65,7 @@ class DebianKernelsTest {
     @EnumSource
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void theTestsOfRulesAndConnectionsPass(EmulatedMachine machine) {
-        var command = new ArrayList<>(EmulatedMachine.java(Runner.class));
+        var command = new ArrayList<>(Commands.java(Runner.class));
         TESTS.forEach(test -> command.add("io.stackctl.node." + test));
 
         assertThat(machine.run(command)).anyMatch(line -> line.matches("passed ([1-9]\\d*) of \\1"));

@@ -244,15 +244,9 @@ class ConnectionTableTest {
     void aNodeThatTheKernelRefusesSaysSoOnceAndGoesOn() throws IOException {
         remember(stream(1, GONE));
         var words = new ArrayList<>(host.entrance());
-        words.addAll(List.of(
-                Commands.path("setpriv", "util-linux"),
-                "--bounding-set=-net_admin",
-                "--inh-caps=-net_admin",
-                System.getProperty("java.home") + "/bin/java",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Node.class.getName()));
+        words.addAll(
+                List.of(Commands.path("setpriv", "util-linux"), "--bounding-set=-net_admin", "--inh-caps=-net_admin"));
+        words.addAll(Commands.java(Node.class));
 
         var said = String.join("\n", Commands.output(words.toArray(String[]::new)));
 

@@ -4,6 +4,7 @@ import static io.stackctl.node.rules.ServiceAddressTest.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.NodeId;
+import io.stackctl.fixtures.engine.Commands;
 import io.stackctl.node.tunnel.HostProgram;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
@@ -16,8 +17,7 @@ class BridgeFilterTest {
     private static final String NODE = command(Node.class);
 
     private static String command(Class<?> main) {
-        return "'%s/bin/java' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '%s' '%s'"
-                .formatted(System.getProperty("java.home"), System.getProperty("java.class.path"), main.getName());
+        return "'" + String.join("' '", Commands.java(main)) + "'";
     }
 
     /** A process on the host, for it reads and writes that one's /sys. */
