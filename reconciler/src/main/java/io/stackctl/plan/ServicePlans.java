@@ -136,10 +136,7 @@ public final class ServicePlans {
     }
 
     private static Outcome checked(PlanDraft draft) {
-        PortConflicts.check(draft);
-        if (draft.refusals.isEmpty() && !draft.options().allowPending()) {
-            PlacementCheck.check(draft, draft.state().with(draft.changes));
-        }
+        ServiceChecks.run(draft);
         return draft.refusals.isEmpty()
                 ? new Outcome.Accepted(draft.planned.getFirst().after(), draft.steps, draft.changes)
                 : new Outcome.Refused(draft.refusals);

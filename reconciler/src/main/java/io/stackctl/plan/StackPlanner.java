@@ -29,17 +29,10 @@ public final class StackPlanner {
         NetworkPlanner.plan(draft);
         var references = new References(draft, ContentPlanner.secrets(draft), ContentPlanner.configs(draft));
         new ServicePlanner(draft, references).plan();
-        PortConflicts.check(draft);
         PreDeploys.check(draft);
-        if (!draft.refusals.isEmpty()) {
-            return new Planned.Refused(draft.refusals);
-        }
-        var after = state.with(draft.changes);
-        if (!options.allowPending()) {
-            PlacementCheck.check(draft, after);
-        }
+        ServiceChecks.run(draft);
         return draft.refusals.isEmpty()
-                ? reviewed(accepted(draft, after), options)
+                ? reviewed(accepted(draft, state.with(draft.changes)), options)
                 : new Planned.Refused(draft.refusals);
     }
 

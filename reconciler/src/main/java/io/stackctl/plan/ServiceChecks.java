@@ -1,0 +1,14 @@
+package io.stackctl.plan;
+
+/** The checks that every planned change of services must pass, whichever operation planned it. */
+final class ServiceChecks {
+    private ServiceChecks() {}
+
+    /** Adds a refusal to the draft for each check that fails. */
+    static void run(PlanDraft draft) {
+        PortConflicts.check(draft);
+        if (draft.refusals.isEmpty() && !draft.options().allowPending()) {
+            PlacementCheck.check(draft, draft.state().with(draft.changes));
+        }
+    }
+}
