@@ -11,7 +11,7 @@ import java.util.Arrays;
  * numbers. A manager writes a format only when all of them read it, and stops at a higher one than it knows.
  */
 public final class LogFormat {
-    private static final int CURRENT = 5;
+    private static final int CURRENT = 6;
 
     /**
      * The highest format that this version reads; a node announces it in its description. The property is for tests of
