@@ -212,7 +212,8 @@
           <version>9.2.0</version>
           <executions><execution><id>which-build</id><phase>generate-resources</phase><goals><goal>revision</goal></goals></execution></executions>
           <configuration>
-            <useNativeGit>true</useNativeGit>
+            <!-- JGit, because the git program may be missing, and refuses a clone that another user owns. -->
+            <useNativeGit>false</useNativeGit>
             <failOnNoGitDirectory>false</failOnNoGitDirectory>
             <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
             <generateGitPropertiesFile>true</generateGitPropertiesFile>
@@ -242,6 +243,31 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Without .git the plugin writes no build information, not even the version. -->
+      <id>source-archive</id>
+      <activation><file><missing>${maven.multiModuleProjectDirectory}/.git</missing></file></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>version-without-commit</id>
+                <phase>generate-resources</phase>
+                <goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/launcher</outputDirectory>
+                  <resources>
+                    <resource><directory>${maven.multiModuleProjectDirectory}/packaging/source-archive</directory><filtering>true</filtering></resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- For the edit-compile loop: no Error Prone and no format check. Nothing is landed on its word. -->
       <id>quick</id>

@@ -31,6 +31,7 @@ package_architecture() {
 
 # enter_commit FOLDER: goes on in a new clone there, so that neither edits, nor jars of earlier builds, nor the caller's settings get into the tree.
 enter_commit() {
+  [ -e .git ] || { echo "this command builds from a commit, and $PWD is not a git clone: clone the repository, or use ./quickstart" >&2; return 1; }
   has_program git || install_packages "the build" git
   has_program objcopy || install_packages "jlink, which makes the small Java," binutils
   [ -z "$(git status --porcelain)" ] || echo "changes that are not committed are left out" >&2

@@ -80,6 +80,8 @@ install_for_engines() {
   # Images and the emulated machine have no libraries for it.
   has_program busybox && busybox --list 2>/dev/null | grep -qx httpd && ! ldd "$(command -v busybox)" >/dev/null 2>&1 ||
     needed="$needed busybox-static"
+  # The engine runs it for `docker top`.
+  has_program ps || needed="$needed procps"
   has_program modprobe || needed="$needed kmod"
   has_program conntrack || needed="$needed conntrack"
   has_program docker-registry || needed="$needed docker-registry"
