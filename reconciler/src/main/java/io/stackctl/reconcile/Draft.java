@@ -10,7 +10,9 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.Workload;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
@@ -96,6 +98,38 @@ final class Draft {
     /** Whether that service is looked at in this tick; of those that are not there any more, their remains. */
     boolean looksAt(ServiceId service) {
         return agenda.has(service) || (agenda.sweeps() && !before.services().contains(service));
+    }
+
+    /**
+     * Whether this tick may read and change the stack. A stage that iterates over stacks must skip the others, so that a
+     * quarantine contains a bug in that stage. {@link #services} is filtered already.
+     */
+    boolean reconciles(StackId stack) {
+        return !observed.skipped().contains(new Workload.OfStack(stack));
+    }
+
+    /** The current state without the skipped stacks, for helpers that iterate over all stacks of a state. */
+    ClusterState withoutSkippedStacks() {
+        var rest = state;
+        for (var workload : observed.skipped()) {
+            if (workload instanceof Workload.OfStack(var id)) {
+                rest = rest.with(new Change.RemoveStack(id));
+            }
+        }
+        return rest;
+    }
+
+    /** Likewise for a network, secret or config with that owner. */
+    boolean reconciles(Optional<StackId> owner) {
+        return owner.isEmpty() || reconciles(owner.get());
+    }
+
+    /** Likewise for a service. True for one that no longer exists. */
+    boolean reconciles(ServiceId service) {
+        return observed.skipped().isEmpty()
+                || Workload.of(before, service)
+                        .filter(workload -> observed.skipped().contains(workload))
+                        .isEmpty();
     }
 
     /** Whether objects beside services and tasks are looked at in this tick. */

@@ -31,13 +31,13 @@ public final class Reconciler {
      * @param ids for new objects; some may be taken and not used
      */
     public static Tick tick(ClusterState state, Observed observed, Ids ids) {
-        var agenda = Agenda.everything(state);
+        var agenda = Agenda.everything(state).without(observed.skipped(), state);
         return result(agenda, run(new Draft(state, observed, ids, agenda)));
     }
 
     /** Comes to the same changes, without looking at what {@code memo} knows to need nothing. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Memo memo) {
-        var agenda = memo.agenda(state, observed);
+        var agenda = memo.agenda(state, observed).without(observed.skipped(), state);
         if (agenda.isEmpty()) {
             return new Tick(List.of(), agenda.wakeAt());
         }

@@ -18,7 +18,10 @@ final class StackResults {
     /** Looks at the services as they were before this tick: the sweep that it is part of follows changes, not the tick. */
     static void run(Draft draft) {
         for (var stack : draft.before().stacks()) {
-            var current = stack.current();
+            if (!draft.reconciles(stack.id())) {
+    continue;
+}
+var current = stack.current();
             if (current.isEmpty() || stack.removing()) {
                 continue;
             }
@@ -33,7 +36,7 @@ final class StackResults {
                 case SETTLED, PAUSED, SUPERSEDED -> {}
             }
         }
-        var leftovers = Pruning.removals(draft.state(), draft.now());
+        var leftovers = Pruning.removals(draft.withoutSkippedStacks(), draft.now());
         if (!leftovers.isEmpty()) {
             draft.put(leftovers);
         }
