@@ -9,6 +9,7 @@ import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.ContainerState.Health;
 import io.stackctl.node.docker.ContainerUses;
 import io.stackctl.node.docker.EngineDescription;
+import io.stackctl.node.docker.EngineEvent;
 import io.stackctl.node.docker.LocalImage;
 import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.docker.RegistryLogin;
@@ -108,6 +109,16 @@ final class IdleRuntime implements ContainerRuntime {
         become(container, Condition.EXITED);
     }
 
+    @Override
+    public void unpause(String container) {
+        throw new AssertionError("no container of this engine is ever paused");
+    }
+
+    @Override
+    public void rename(String container, String name) {
+        throw new AssertionError("no container of this engine is ever renamed");
+    }
+
     private void become(String container, Condition condition) {
         containers.computeIfPresent(
                 container, (_, now) -> new Container(now.name(), now.task(), now.labels(), condition));
@@ -155,7 +166,7 @@ final class IdleRuntime implements ContainerRuntime {
         var closed = new CountDownLatch(1);
         return new EventStream() {
             @Override
-            public Optional<ContainerEvent> next() throws RuntimeFailure {
+            public Optional<EngineEvent> next() throws RuntimeFailure {
                 try {
                     closed.await();
                     return Optional.empty();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,9 @@ final class Follower implements AutoCloseable {
     private Map<TaskKey, Status> keptStatuses = Map.of();
     private long keptAt;
 
+    /** A network may have been removed: its bridge, tunnel and rules must be set up again although the desired state is unchanged. */
+    private final AtomicBoolean networkLost = new AtomicBoolean();
+
     /** {@code kept}: it was on the disk, and no manager has said yet that it still holds. */
     private record Told(NodePicture picture, boolean kept) {}
 
@@ -58,6 +62,10 @@ final class Follower implements AutoCloseable {
     }
 
     void start() {
+        worker.onNetworkLoss(() -> {
+            networkLost.set(true);
+            news.raise();
+        });
         thread.start();
     }
 
@@ -101,6 +109,9 @@ final class Follower implements AutoCloseable {
                 var picture = told.get().picture();
                 // Neither needs the other. Managers hear of it once both are done.
                 var keeping = CompletableFuture.supplyAsync(() -> keep(picture), Thread::startVirtualThread);
+                if (networkLost.getAndSet(false)) {
+                    followed = Optional.empty();
+                }
                 boolean served = told.equals(followed);
                 try {
                     served = served || serve(told.get(), pauses, keeping);

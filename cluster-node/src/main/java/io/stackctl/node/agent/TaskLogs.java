@@ -155,7 +155,8 @@ final class TaskLogs {
             try (var frames = runtime.logs(container.get().name(), query(task))) {
                 copy(frames, container.get(), source);
             } catch (RuntimeFailure failure) {
-                if (!Thread.currentThread().isInterrupted()) {
+                // A pruned container has no logs, which is no error of the request.
+                if (!Thread.currentThread().isInterrupted() && !failure.objectRemoved()) {
                     errors.add("task " + task + ": " + failure.text());
                 }
             } catch (InterruptedException _) {

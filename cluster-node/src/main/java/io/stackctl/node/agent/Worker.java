@@ -13,7 +13,6 @@ import io.stackctl.node.agent.task.Contents;
 import io.stackctl.node.agent.task.EngineWatch;
 import io.stackctl.node.agent.task.Inbox.Orders;
 import io.stackctl.node.agent.task.Logins;
-import io.stackctl.node.agent.task.MovedName;
 import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.node.agent.task.Networks;
 import io.stackctl.node.agent.task.NodeTools;
@@ -59,6 +58,7 @@ import java.util.concurrent.Semaphore;
 public final class Worker implements AutoCloseable {
     private final NodeTools tools;
     private final Sweeper sweeper;
+    private final RunnerSignals signals;
     private final EngineWatch watch;
     private final LeaseKeeper keeper;
     private final Absence absence;
@@ -122,7 +122,8 @@ public final class Worker implements AutoCloseable {
         this.tools = tools;
         this.absence = new Absence(tools.leases()::now);
         this.sweeper = new Sweeper(tools, this::known);
-        this.watch = new EngineWatch(tools, this::look, this::lookAtImages, this::lookAtAll);
+        this.signals = new RunnerSignals(this::look, this::runners, tools.images());
+        this.watch = new EngineWatch(tools, signals);
         this.keeper = new LeaseKeeper(
                 tools.runtime(),
                 tools.leases(),
@@ -135,8 +136,8 @@ public final class Worker implements AutoCloseable {
     public synchronized void start() {
         if (!started) {
             started = true;
-            tools.leases().onRevival(this::lookAtAll);
-            tools.staleTasks().onOver(this::lookAtAll);
+            tools.leases().onRevival(signals::anythingChanged);
+            tools.staleTasks().onOver(signals::anythingChanged);
             watch.start();
             keeper.start();
             sweeper.start();
@@ -322,17 +323,13 @@ public final class Worker implements AutoCloseable {
                 .ifPresent(running -> running.runner().look());
     }
 
-    private synchronized void lookAtAll() {
-        runners.values().forEach(running -> running.runner().look());
+    private synchronized List<TaskRunner> runners() {
+        return runners.values().stream().map(Running::runner).toList();
     }
 
-    /** Names of images may lead to others. */
-    private synchronized void lookAtImages() {
-        tools.images().renamed();
-        runners.values().stream()
-                .map(Running::runner)
-                .filter(runner -> MovedName.mayMove(runner.orders().assignment()))
-                .forEach(TaskRunner::look);
+    /** Calls back, on some thread, when a network that the node needs may have been removed. */
+    void onNetworkLoss(Runnable callback) {
+        signals.onNetworkLoss(callback);
     }
 
     private synchronized SortedSet<String> known() {

@@ -3,16 +3,21 @@ package io.stackctl.node.docker;
 import io.stackctl.cluster.Status;
 import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.ContainerState.Health;
+import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** What the engine's account of a container says. */
 final class ContainerReader {
+    private static final int DEFAULT_RETRIES = 3;
+
     private ContainerReader() {}
 
     static ContainerState read(JsonNode json) {
@@ -28,12 +33,24 @@ final class ContainerReader {
                 state.path("ExitCode").asInt(0),
                 state.path("OOMKilled").asBoolean(false),
                 text(state.path("Error")),
-                health(health.path("Status").asString("")),
+                health(
+                        health,
+                        json.path("Config").path("Healthcheck").path("Retries").asInt(0)),
                 text(probes.path(probes.size() - 1).path("Output")),
                 json.path("Config").path("Tty").asBoolean(false),
                 hostPorts(json.path("NetworkSettings").path("Ports")),
                 names(json.path("NetworkSettings").path("Networks")),
-                json.path("Image").asString(""));
+                json.path("Image").asString(""),
+                state.path("Paused").asBoolean(false),
+                state.path("Pid").asLong(0) > 0
+                        ? Optional.of(addresses(json.path("NetworkSettings").path("Networks")))
+                        : Optional.empty());
+    }
+
+    private static Set<Ipv4Address> addresses(JsonNode networks) {
+        return networks.valueStream()
+                .flatMap(network -> Ipv4Address.parse(network.path("IPAddress").asString("")).stream())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static Condition condition(String status) {
@@ -45,11 +62,14 @@ final class ContainerReader {
         };
     }
 
-    private static Health health(String status) {
-        return switch (status) {
+    /** Pausing a container marks it unhealthy until the next successful check, although the check has not failed often enough. */
+    private static Health health(JsonNode health, int retries) {
+        int needed = retries > 0 ? retries : DEFAULT_RETRIES;
+        return switch (health.path("Status").asString("")) {
             case "starting" -> Health.STARTING;
             case "healthy" -> Health.HEALTHY;
-            case "unhealthy" -> Health.UNHEALTHY;
+            case "unhealthy" ->
+                health.path("FailingStreak").asInt(needed) < needed ? Health.SUSPENDED : Health.UNHEALTHY;
             default -> Health.NONE;
         };
     }

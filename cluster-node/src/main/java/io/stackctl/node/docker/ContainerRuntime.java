@@ -107,6 +107,12 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Sends the container's stop signal, and kills what is left after the grace; returns when it has ended. */
     void stop(String container, Duration grace) throws RuntimeFailure;
 
+    /** Resumes a paused container. */
+    void unpause(String container) throws RuntimeFailure;
+
+    /** A name that another container has is {@link RuntimeFailure.Kind#CONFLICT}. */
+    void rename(String container, String name) throws RuntimeFailure;
+
     /** Removes a container with its anonymous volumes, killing it if it runs; an absent one is fine. */
     void remove(String container) throws RuntimeFailure;
 
@@ -116,7 +122,7 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Every container that is ours, in any state. */
     List<OwnContainer> containers() throws RuntimeFailure;
 
-    /** Opens the stream of what happens to containers and to names of images; when this returns, nothing that follows is missed. */
+    /** Opens the stream of what happens to containers, networks and names of images; when this returns, nothing that follows is missed. */
     EventStream events() throws RuntimeFailure;
 
     /** Opens the output of a container; without {@code follow} the stream ends at its present end. */
@@ -141,21 +147,10 @@ public interface ContainerRuntime extends AutoCloseable {
     /** What happens at the engine, as it happens. {@link #close} may be called from another thread and ends a wait. */
     interface EventStream extends AutoCloseable {
         /** Waits for the next event; empty when the engine ended the stream. */
-        Optional<ContainerEvent> next() throws RuntimeFailure;
+        Optional<EngineEvent> next() throws RuntimeFailure;
 
         @Override
         void close();
-    }
-
-    /**
-     * Something happened to the container of a task; what it is now, {@link #inspect} tells.
-     *
-     * @param ofImage it is about the name of an image instead, and there is no task
-     */
-    record ContainerEvent(String container, String task, String action, boolean ofImage) {
-        public ContainerEvent(String container, String task, String action) {
-            this(container, task, action, false);
-        }
     }
 
     /** Output of a container. {@link #close} may be called from another thread and ends a wait. */

@@ -2,9 +2,11 @@ package io.stackctl.node.docker;
 
 import io.stackctl.cluster.Status;
 import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -17,6 +19,8 @@ import java.util.SortedMap;
  * @param lastProbe output of the health check's latest run
  * @param networks names of those that it is attached to
  * @param image the id of the image that it was made from
+ * @param paused its processes are frozen; the condition is still {@link Condition#RUNNING}
+ * @param addresses its addresses on all networks; absent unless it has a process
  */
 public record ContainerState(
         String container,
@@ -32,7 +36,9 @@ public record ContainerState(
         boolean terminal,
         List<Status.HostPort> hostPorts,
         List<String> networks,
-        String image) {
+        String image,
+        boolean paused,
+        Optional<Set<Ipv4Address>> addresses) {
     /** Where a container is in its life. */
     public enum Condition {
         CREATED,
@@ -48,6 +54,8 @@ public record ContainerState(
         NONE,
         STARTING,
         HEALTHY,
+        /** The container is or was paused, and the check has no new result yet. The engine may send no event when it has one. */
+        SUSPENDED,
         UNHEALTHY
     }
 
@@ -57,7 +65,7 @@ public record ContainerState(
         networks = List.copyOf(networks);
     }
 
-    /** Of a container whose image does not matter. */
+    /** Of a container whose image and addresses do not matter. */
     public ContainerState(
             String container,
             String name,
@@ -86,7 +94,9 @@ public record ContainerState(
                 terminal,
                 hostPorts,
                 networks,
-                "");
+                "",
+                false,
+                Optional.empty());
     }
 
     public Optional<String> label(String key) {

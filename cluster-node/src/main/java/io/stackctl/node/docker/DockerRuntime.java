@@ -237,6 +237,16 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
+    public void unpause(String container) throws RuntimeFailure {
+        http.call(EngineCall.post("containers", container, "unpause"));
+    }
+
+    @Override
+    public void rename(String container, String name) throws RuntimeFailure {
+        http.call(EngineCall.post("containers", container, "rename").with("name", name));
+    }
+
+    @Override
     public void remove(String container) throws RuntimeFailure {
         try {
             http.call(EngineCall.delete("containers", container)
@@ -272,9 +282,22 @@ public final class DockerRuntime implements ContainerRuntime {
     @Override
     public EventStream events() throws RuntimeFailure {
         var filters = filters();
-        filters.putArray("type").add("container").add("image");
+        filters.putArray("type").add("container").add("image").add("network");
         var kinds = filters.putArray("event");
-        List.of("start", "die", "health_status", "destroy", "tag", "pull", "load", "import")
+        List.of(
+                        "start",
+                        "die",
+                        "health_status",
+                        "destroy",
+                        "kill",
+                        "pause",
+                        "unpause",
+                        "rename",
+                        "disconnect",
+                        "tag",
+                        "pull",
+                        "load",
+                        "import")
                 .forEach(kinds::add);
         var since = Instant.now().minusSeconds(1).getEpochSecond();
         return new EngineEvents(

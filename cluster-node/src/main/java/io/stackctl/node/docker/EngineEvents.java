@@ -1,9 +1,9 @@
 package io.stackctl.node.docker;
 
 import com.github.dockerjava.transport.DockerHttpClient.Response;
-import io.stackctl.node.docker.ContainerRuntime.ContainerEvent;
 import io.stackctl.node.docker.ContainerRuntime.EventStream;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MappingIterator;
@@ -11,6 +11,9 @@ import tools.jackson.databind.ObjectReader;
 
 /** The engine's stream of events, one JSON object after the other. */
 final class EngineEvents implements EventStream {
+    /** SIGHUP, SIGUSR1 and SIGUSR2. */
+    private static final Set<String> RELOAD_SIGNALS = Set.of("1", "10", "12");
+
     private final EngineHttp http;
     private final Response response;
     private final ObjectReader reader = EngineHttp.JSON.readerFor(JsonNode.class);
@@ -25,26 +28,41 @@ final class EngineEvents implements EventStream {
     }
 
     @Override
-    public Optional<ContainerEvent> next() throws RuntimeFailure {
+    public Optional<EngineEvent> next() throws RuntimeFailure {
         try {
             var values = objects.isPresent() ? objects.get() : reader.<JsonNode>readValues(response.getBody());
             objects = Optional.of(values);
             if (!values.hasNextValue()) {
                 return Optional.empty();
             }
-            var event = values.nextValue();
-            var actor = event.path("Actor");
-            return Optional.of(new ContainerEvent(
-                    actor.path("ID").asString(""),
-                    actor.path("Attributes").path(Labels.TASK).asString(""),
-                    event.path("Action").asString(""),
-                    event.path("Type").asString("").equals("image")));
+            return Optional.of(read(values.nextValue()));
         } catch (JacksonException failure) {
             if (closed) {
                 return Optional.empty();
             }
             throw http.lost(failure);
         }
+    }
+
+    private static EngineEvent read(JsonNode event) {
+        var attributes = event.path("Actor").path("Attributes");
+        var action = event.path("Action").asString("");
+        return switch (event.path("Type").asString("")) {
+            case "image" -> new EngineEvent.OfImage();
+            case "network" ->
+                action.equals("disconnect")
+                        ? new EngineEvent.Disconnected(
+                                attributes.path("container").asString(""))
+                        : new EngineEvent.NetworkRemoved(attributes.path("name").asString(""));
+            default ->
+                action.equals("kill")
+                                && !RELOAD_SIGNALS.contains(
+                                        attributes.path("signal").asString(""))
+                        ? new EngineEvent.Terminating(
+                                event.path("Actor").path("ID").asString(""))
+                        : new EngineEvent.OfContainer(
+                                attributes.path(Labels.TASK).asString(""), action);
+        };
     }
 
     @Override

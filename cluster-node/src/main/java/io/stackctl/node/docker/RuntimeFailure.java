@@ -2,10 +2,15 @@ package io.stackctl.node.docker;
 
 import java.io.IOException;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 
 /** The engine could not do what was asked. The message is the engine's own, whole. */
 public final class RuntimeFailure extends Exception {
     private static final long serialVersionUID = 1;
+
+    /** Engine versions differ in the status code for these errors, and use 404 for missing plugins too. */
+    private static final Pattern REMOVED =
+            Pattern.compile("(?i)network \\S+ not found|no such (network|image|container)|marked for removal");
 
     private final Kind kind;
 
@@ -52,6 +57,11 @@ public final class RuntimeFailure extends Exception {
 
     public Kind kind() {
         return kind;
+    }
+
+    /** Whether a container, image or network that the call needs no longer exists. */
+    public boolean objectRemoved() {
+        return REMOVED.matcher(text()).find();
     }
 
     public boolean unreachable() {

@@ -78,6 +78,15 @@ public final class AgentLimits {
     /** Between the stop signal and the kill, for a container whose task no manager knows any more. */
     public static final Duration STRANGER_GRACE = Duration.ofSeconds(10);
 
+    /** Stop grace period of a container that was started manually although its task is not supposed to run. */
+    public static final Duration MANUAL_START_GRACE = Duration.ofSeconds(2);
+
+    /** How long a task's container may stay paused before the agent unpauses it. */
+    public static final Duration PAUSE = Duration.ofSeconds(10);
+
+    /** Poll interval for a container that is paused, or has had no health check since it was. */
+    public static final Duration PAUSE_POLL = Duration.ofSeconds(1);
+
     /** Pause before the second try to open a session; it doubles with each further one. */
     public static final Duration RECONNECT_FIRST = Duration.ofMillis(100);
 

@@ -42,7 +42,7 @@ class EngineEventsTest {
         try (var runtime = new DockerRuntime(host, new Owner(new ClusterId("cluster-1"), new NodeId("node-1")));
                 var events = runtime.events()) {
             opened.countDown();
-            assertThat(events.next().orElseThrow().action()).isEqualTo("die");
+            assertThat(events.next().orElseThrow()).isEqualTo(new EngineEvent.OfContainer("", "die"));
             assertThat(events.next()).isEmpty();
         } finally {
             engine.stop(0);

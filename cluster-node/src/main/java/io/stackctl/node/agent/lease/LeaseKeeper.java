@@ -139,8 +139,16 @@ public final class LeaseKeeper implements AutoCloseable {
     }
 
     private Optional<String> running(TaskAssignment task) throws RuntimeFailure {
-        return runtime.inspect(Labels.containerName(task))
-                .filter(state -> state.condition() == Condition.RUNNING
+        var named = runtime.inspect(Labels.containerName(task));
+        if (named.isEmpty()) {
+            // It may have been renamed.
+            return runtime.containers().stream()
+                    .filter(container -> container.running()
+                            && container.task().equals(task.key().task().value()))
+                    .map(ContainerRuntime.OwnContainer::container)
+                    .findFirst();
+        }
+        return named.filter(state -> state.condition() == Condition.RUNNING
                         && state.label(Labels.TASK)
                                 .equals(Optional.of(task.key().task().value())))
                 .map(state -> state.container());

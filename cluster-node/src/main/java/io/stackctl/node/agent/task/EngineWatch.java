@@ -2,13 +2,13 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.docker.ContainerRuntime.EventStream;
+import io.stackctl.node.docker.EngineEvent;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.Limits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,9 +20,7 @@ public final class EngineWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EngineWatch.class);
 
     private final NodeTools tools;
-    private final Consumer<String> changed;
-    private final Runnable renamed;
-    private final Runnable doubtful;
+    private final Listener listener;
     /** Of containers: what begins and ends their time on a network. */
     private static final Set<String> ENDS = Set.of("start", "die");
 
@@ -31,18 +29,30 @@ public final class EngineWatch implements AutoCloseable {
     private volatile Optional<EventStream> stream = Optional.empty();
     private volatile boolean connected;
 
-    /**
-     * Not started yet.
-     *
-     * @param changed called with the task of each event
-     * @param renamed called when names of images may lead to others
-     * @param doubtful called when anything may have changed
-     */
-    public EngineWatch(NodeTools tools, Consumer<String> changed, Runnable renamed, Runnable doubtful) {
+    /** Receives what the engine reports, on the watch's thread. */
+    public interface Listener {
+        void taskChanged(String task);
+
+        /** The container with this id, which may or may not be a task's, left a network. */
+        void disconnected(String container);
+
+        /** The container with this id, which may or may not be a task's, was told to terminate. */
+        void terminating(String container);
+
+        /** An image name may now refer to another image. */
+        void imagesChanged();
+
+        /** A network that the node needs may have been removed. */
+        void networksChanged();
+
+        /** Events may have been missed. */
+        void anythingChanged();
+    }
+
+    /** Not started yet. */
+    public EngineWatch(NodeTools tools, Listener listener) {
         this.tools = tools;
-        this.changed = changed;
-        this.renamed = renamed;
-        this.doubtful = doubtful;
+        this.listener = listener;
         this.thread = Thread.ofVirtual().name("engine-watch").unstarted(this::run);
     }
 
@@ -61,6 +71,7 @@ public final class EngineWatch implements AutoCloseable {
 
     private void run() {
         var pauses = tools.retry().pauses();
+        boolean reconnecting = false;
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 try (var events = tools.runtime().events()) {
@@ -68,8 +79,11 @@ public final class EngineWatch implements AutoCloseable {
                     pauses.reset();
                     connected = true;
                     tools.networks().doubt();
-                    renamed.run();
-                    doubtful.run();
+                    if (reconnecting) {
+                        listener.networksChanged();
+                    }
+                    listener.imagesChanged();
+                    listener.anythingChanged();
                     onChange.run();
                     listen(events);
                 } catch (RuntimeFailure failure) {
@@ -77,8 +91,9 @@ public final class EngineWatch implements AutoCloseable {
                         LOG.warn("{}; containers run on, tasks wait", failure.text());
                     }
                     // Tasks that run ask for nothing by themselves, and have to learn that nobody would answer.
-                    doubtful.run();
+                    listener.anythingChanged();
                 }
+                reconnecting = true;
                 if (connected) {
                     connected = false;
                     onChange.run();
@@ -96,13 +111,27 @@ public final class EngineWatch implements AutoCloseable {
             if (event.isEmpty()) {
                 return;
             }
-            if (event.get().ofImage()) {
-                renamed.run();
-            } else if (!event.get().task().isEmpty()) {
-                changed.accept(event.get().task());
-            } else if (ENDS.contains(event.get().action())) {
-                // Somebody's own container may have joined a network of the cluster, or left it.
-                onChange.run();
+            dispatch(event.get());
+        }
+    }
+
+    private void dispatch(EngineEvent event) {
+        switch (event) {
+            case EngineEvent.Terminating(var container) -> listener.terminating(container);
+            case EngineEvent.OfImage _ -> listener.imagesChanged();
+            case EngineEvent.Disconnected(var container) -> listener.disconnected(container);
+            case EngineEvent.NetworkRemoved(var name) -> {
+                if (tools.networks().removed(name)) {
+                    listener.networksChanged();
+                }
+            }
+            case EngineEvent.OfContainer(var task, var action) -> {
+                if (!task.isEmpty()) {
+                    listener.taskChanged(task);
+                } else if (ENDS.contains(action)) {
+                    // A standalone container may have joined or left a network of the cluster.
+                    onChange.run();
+                }
             }
         }
     }

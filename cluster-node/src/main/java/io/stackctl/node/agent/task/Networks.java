@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The engine's networks for the tasks of this node: there before the first container, gone after the last. */
 public final class Networks {
@@ -20,6 +22,9 @@ public final class Networks {
     private volatile SortedMap<NetworkId, NetworkAssignment> wanted = Immutable.emptyMap();
     /** Those that were seen to be there. Guarded by this: making and removing must not cross. */
     private final SortedMap<NetworkId, NetworkAssignment> made = new TreeMap<>();
+
+    /** The engine reported the removal of a wanted network, so {@link #made} must be compared with its list. */
+    private final AtomicBoolean removalReported = new AtomicBoolean();
 
     public Networks(ContainerRuntime runtime, NetworkJoiner joiner) {
         this.runtime = runtime;
@@ -42,6 +47,7 @@ public final class Networks {
 
     /** Makes a network that is wanted, unless it is known to be there. */
     synchronized void ensure(NetworkAssignment network) throws RuntimeFailure {
+        forgetRemoved();
         if (!network.equals(made.get(network.id()))) {
             runtime.ensureNetwork(network);
             try {
@@ -53,6 +59,30 @@ public final class Networks {
                                 + failure.getMessage());
             }
             made.put(network.id(), network);
+        }
+    }
+
+    /** Notes that the engine removed the network with this name, and returns whether it is wanted. Does not block. */
+    boolean removed(String name) {
+        boolean needed = wanted.values().stream()
+                .anyMatch(network -> network.id().value().equals(name)
+                        || network.spec().name().equals(name));
+        if (needed) {
+            removalReported.set(true);
+        }
+        return needed;
+    }
+
+    /** The event may stem from the agent's own recreation of a network; only the engine's list shows what is missing. */
+    private void forgetRemoved() throws RuntimeFailure {
+        if (removalReported.getAndSet(false)) {
+            try {
+                var present = Set.copyOf(runtime.networks());
+                made.keySet().removeIf(id -> !present.contains(id.value()));
+            } catch (RuntimeFailure failure) {
+                made.clear();
+                throw failure;
+            }
         }
     }
 

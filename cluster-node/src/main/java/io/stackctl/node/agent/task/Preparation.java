@@ -134,6 +134,13 @@ final class Preparation {
         tools.starts().acquire();
         try {
             return tools.runtime().create(order);
+        } catch (RuntimeFailure failure) {
+            if (!failure.objectRemoved()) {
+                throw failure;
+            }
+            // A prune removed the image or a network just now. The next attempt restores it.
+            tools.networks().doubt();
+            throw new RuntimeFailure(Kind.BROKEN, failure.text());
         } finally {
             tools.starts().release();
         }

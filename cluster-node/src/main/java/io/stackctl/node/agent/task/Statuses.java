@@ -1,11 +1,13 @@
 package io.stackctl.node.agent.task;
 
+import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.net.Strings;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 
 /** What a task's status becomes, in Docker's words. */
@@ -25,6 +27,15 @@ public final class Statuses {
                 container.hostPorts().isEmpty() ? before.hostPorts() : container.hostPorts(),
                 false,
                 before.warnings());
+    }
+
+    /** The container exists from before the daemon restarted. One that was never recorded as ready may lack networks, and is prepared again. */
+    static Status adopted(Status recorded, ContainerState container, Instant at) {
+        var seen = container.condition() == ContainerState.Condition.CREATED ? Phase.PREPARING : Phase.STARTING;
+        var status = withContainer(recorded, container);
+        return status.phase().compareTo(seen) < 0
+                ? status.moved(seen, at, seen.name().toLowerCase(Locale.ROOT))
+                : status;
     }
 
     static Status running(Status before, Instant at) {
@@ -60,6 +71,19 @@ public final class Statuses {
         var error = exit(exitCode) + ": dockerexec: unhealthy container"
                 + output.map(words -> ": " + shortened(words)).orElse("");
         return failed(before, at, error, Optional.of(exitCode));
+    }
+
+    /** The agent stopped it, because it had lost its address on a network. */
+    static Status disconnected(Status before, int exitCode, String network, Instant at) {
+        return failed(
+                before, at, "task: its container was disconnected from network " + network, Optional.of(exitCode));
+    }
+
+    /** Its container no longer exists. */
+    static Status removed(Status before, Desired desired, Instant at) {
+        return desired.compareTo(Desired.SHUTDOWN) >= 0
+                ? onRequest(before, before.exitCode(), at)
+                : failed(before, at, "task: its container was removed by someone else", Optional.empty());
     }
 
     /** We ended it, since no manager was heard of for as long as its lease lasts: it may run elsewhere by now. */

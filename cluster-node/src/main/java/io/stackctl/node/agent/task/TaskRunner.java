@@ -8,12 +8,11 @@ import io.stackctl.node.agent.task.Inbox.Orders;
 import io.stackctl.node.agent.thread.Pauses;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
-import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 
 /*
@@ -40,6 +39,8 @@ public final class TaskRunner implements Runnable {
     private final Listening listening;
     private final MovedName movedName;
     private final TaskStatusTracker tracker;
+    private final TaskContainer own;
+    private final ContainerStart start;
     private boolean adopted;
     /** How long to wait for a signal before looking again without one. */
     private Optional<Duration> pause = Optional.empty();
@@ -73,6 +74,8 @@ public final class TaskRunner implements Runnable {
         this.outage = new EngineOutage(tools.processes(), tools.leases().clock(), fresh);
         this.listening = new Listening(tools);
         this.movedName = new MovedName(tools);
+        this.own = new TaskContainer(tools, recorded.flatMap(Status::container));
+        this.start = new ContainerStart(tools, outage);
         this.tracker = new TaskStatusTracker(tools.clock(), this::report, recorded);
     }
 
@@ -87,6 +90,10 @@ public final class TaskRunner implements Runnable {
     /** From any thread: look at the container again. */
     public void look() {
         inbox.signal();
+    }
+
+    public TaskContainer container() {
+        return own;
     }
 
     public Orders orders() {
@@ -135,6 +142,8 @@ public final class TaskRunner implements Runnable {
             return remove(orders);
         }
         if (tracker.phase().terminal()) {
+            // `docker restart` ends the task and then starts its container again.
+            own.stopIfRunning(inspect(orders));
             return Next.SIGNAL;
         }
         if (desired == Desired.SHUTDOWN) {
@@ -144,7 +153,7 @@ public final class TaskRunner implements Runnable {
             case NEW, ASSIGNED -> move(Phase.ACCEPTED, "accepted");
             case ACCEPTED -> move(Phase.PREPARING, "preparing");
             case PREPARING -> prepare(orders);
-            case READY -> desired == Desired.READY ? Next.SIGNAL : move(Phase.STARTING, "starting");
+            case READY -> ready(orders);
             case STARTING, RUNNING -> watch(orders);
             case COMPLETE, SHUTDOWN, FAILED, REJECTED, ORPHANED -> Next.SIGNAL;
         };
@@ -152,21 +161,11 @@ public final class TaskRunner implements Runnable {
 
     /** Finds the container that an earlier life of the daemon made, and takes the task up where it stands. */
     private void adopt(Orders orders) throws RuntimeFailure {
-        var found = tools.runtime().inspect(Labels.containerName(orders.assignment()));
-        var own = found.filter(container ->
-                container.label(Labels.TASK).equals(Optional.of(key.task().value())));
+        var found = inspect(orders);
         adopted = true;
-        outage.told(own);
         var recorded = tracker.status();
-        if (own.isPresent()) {
-            // One that was made but not noted as ready may not be on all its networks yet: it is prepared again.
-            var seen = own.get().condition() == Condition.CREATED ? Phase.PREPARING : Phase.STARTING;
-            var status = Statuses.withContainer(recorded, own.get());
-            tracker.is(
-                    status.phase().compareTo(seen) < 0
-                            ? status.moved(
-                                    seen, tools.clock().instant(), seen.name().toLowerCase(Locale.ROOT))
-                            : status);
+        if (found.isPresent()) {
+            tracker.is(Statuses.adopted(recorded, found.get(), tools.clock().instant()));
         } else if (!recorded.phase().terminal() && recorded.phase().compareTo(Phase.STARTING) >= 0) {
             lost(orders);
         } else {
@@ -174,15 +173,10 @@ public final class TaskRunner implements Runnable {
         }
     }
 
-    /** A task never runs twice: a container that vanished is not made again. */
+    /** A task never runs twice: a container that may have run is not recreated. */
     private void lost(Orders orders) {
-        var now = tools.clock().instant();
-        var status = tracker.status();
-        tracker.is(
-                orders.assignment().desired().compareTo(Desired.SHUTDOWN) >= 0
-                        ? Statuses.onRequest(status, status.exitCode(), now)
-                        : Statuses.failed(
-                                status, now, "task: its container was removed by someone else", Optional.empty()));
+        tracker.is(Statuses.removed(
+                tracker.status(), orders.assignment().desired(), tools.clock().instant()));
     }
 
     private Next prepare(Orders orders) throws RuntimeFailure, InterruptedException {
@@ -204,14 +198,32 @@ public final class TaskRunner implements Runnable {
                 var status = container
                         .map(state -> Statuses.withContainer(before, state))
                         .orElse(before);
-                tracker.is(status.moved(Phase.READY, tools.clock().instant(), "prepared"));
+                var phase = status.phase() == Phase.STARTING ? Phase.STARTING : Phase.READY;
+                tracker.is(status.moved(phase, tools.clock().instant(), "prepared"));
                 yield Next.AGAIN;
             }
         };
     }
 
+    /** The container may wait here for a long time, during which a prune removes it or an operator starts it. */
+    private Next ready(Orders orders) throws RuntimeFailure, InterruptedException {
+        var found = inspect(orders);
+        if (found.isPresent() && found.get().condition() != Condition.CREATED) {
+            own.stopIfRunning(found);
+            tools.runtime().remove(found.get().container());
+            return Next.AGAIN;
+        }
+        if (orders.assignment().desired() == Desired.READY) {
+            return Next.SIGNAL;
+        }
+        return found.isEmpty() ? prepare(orders) : move(Phase.STARTING, "starting");
+    }
+
     private Next watch(Orders orders) throws RuntimeFailure, InterruptedException {
         var found = inspect(orders);
+        if (found.isEmpty() && start.neverRan()) {
+            return prepare(orders);
+        }
         if (found.isEmpty()) {
             lost(orders);
             return Next.SIGNAL;
@@ -224,65 +236,47 @@ public final class TaskRunner implements Runnable {
                 yield watchRunning(orders.assignment(), container);
             }
             case EXITED, DEAD -> {
-                var ended = Statuses.withContainer(tracker.status(), container);
-                var now = tools.clock().instant();
-                tracker.is(
-                        tools.leases().ended(key)
-                                ? Statuses.leaseOver(ended, Optional.of(container.exitCode()), now)
-                                : Statuses.byItself(ended, container, now));
+                tracker.is(own.exited(key, tracker.status(), container));
                 yield Next.SIGNAL;
             }
         };
     }
 
     private Next start(TaskAssignment task, ContainerState container) throws RuntimeFailure, InterruptedException {
-        if (!tools.leases().allow(task)) {
-            tracker.says("waits for a manager to confirm the lease of this node");
-            return Next.SIGNAL;
-        }
-        var obstacle = tools.staleTasks().obstacle();
+        var obstacle = start.obstacle(task);
         if (obstacle.isPresent()) {
             tracker.says(obstacle.get());
             return Next.SIGNAL;
         }
-        var missing = MountRules.missing(task.spec().container().mounts(), tools.onDisk());
-        if (missing.isPresent()) {
-            throw new RuntimeFailure(Kind.REFUSED, missing.get());
-        }
-        tools.starts().acquire();
-        outage.starts();
-        try {
-            tools.runtime().start(container.container());
-        } catch (RuntimeFailure failure) {
-            if (failure.unreachable()) {
-                throw failure;
-            }
-            // A start that failed may have run part of the way: it is not tried again, the next task is.
-            throw new RuntimeFailure(Kind.REFUSED, "starting container failed: " + failure.text());
-        } finally {
-            tools.starts().release();
-        }
+        start.run(task, container);
         return Next.AGAIN;
     }
 
     private Next watchRunning(TaskAssignment task, ContainerState container) throws RuntimeFailure {
-        return switch (container.health()) {
+        var lostNetwork = own.lostNetwork(task, container);
+        if (lostNetwork.isPresent()) {
+            int code = own.stop(task, container);
+            tracker.is(Statuses.disconnected(
+                    tracker.status(), code, lostNetwork.get(), tools.clock().instant()));
+            return Next.SIGNAL;
+        }
+        own.limitPause(container);
+        return switch (container.paused() ? ContainerState.Health.SUSPENDED : container.health()) {
             case NONE -> listen(task, container);
             case HEALTHY -> {
                 runs(container);
                 yield Next.SIGNAL;
             }
             case STARTING -> Next.SIGNAL;
+            case SUSPENDED -> {
+                pause = Optional.of(AgentLimits.PAUSE_POLL);
+                yield Next.SIGNAL;
+            }
             case UNHEALTHY -> {
-                tools.runtime()
-                        .stop(container.container(), task.spec().container().stopGrace());
-                var after = tools.runtime().inspect(container.container());
-                int code = after.map(ContainerState::exitCode).orElse(container.exitCode());
+                int code = own.stop(task, container);
+                var status = Statuses.withContainer(tracker.status(), container);
                 tracker.is(Statuses.unhealthy(
-                        Statuses.withContainer(tracker.status(), container),
-                        code,
-                        container.lastProbe(),
-                        tools.clock().instant()));
+                        status, code, container.lastProbe(), tools.clock().instant()));
                 yield Next.SIGNAL;
             }
         };
@@ -343,10 +337,8 @@ public final class TaskRunner implements Runnable {
     }
 
     private Optional<ContainerState> inspect(Orders orders) throws RuntimeFailure {
-        var found = tools.runtime()
-                .inspect(Labels.containerName(orders.assignment()))
-                .filter(state ->
-                        state.label(Labels.TASK).equals(Optional.of(key.task().value())));
+        var found = own.find(orders.assignment());
+        found.ifPresent(start::observed);
         outage.told(found);
         return found;
     }
@@ -356,7 +348,7 @@ public final class TaskRunner implements Runnable {
         boolean ending = orders.gone() || orders.assignment().desired().compareTo(Desired.SHUTDOWN) >= 0;
         boolean mayPass =
                 failure.kind() == Kind.BROKEN && ++failures < tools.retry().tries();
-        if (failure.unreachable() || ending || mayPass) {
+        if (failure.unreachable() || ending || mayPass || tracker.phase().terminal()) {
             tracker.hindered(failure.text());
             if (failure.unreachable()) {
                 followOutage(ending);

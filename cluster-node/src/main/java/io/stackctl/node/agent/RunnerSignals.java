@@ -1,0 +1,67 @@
+package io.stackctl.node.agent;
+
+import io.stackctl.node.agent.task.EngineWatch;
+import io.stackctl.node.agent.task.MovedName;
+import io.stackctl.node.agent.task.TaskContainer;
+import io.stackctl.node.agent.task.TaskRunner;
+import io.stackctl.node.docker.Images;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Wakes the task runners that an event of the engine concerns. */
+final class RunnerSignals implements EngineWatch.Listener {
+    private final Consumer<String> signalTask;
+    private final Supplier<List<TaskRunner>> runners;
+    private final Images images;
+    private volatile Runnable onNetworkLoss = () -> {};
+
+    RunnerSignals(Consumer<String> signalTask, Supplier<List<TaskRunner>> runners, Images images) {
+        this.signalTask = signalTask;
+        this.runners = runners;
+        this.images = images;
+    }
+
+    void onNetworkLoss(Runnable callback) {
+        onNetworkLoss = callback;
+    }
+
+    @Override
+    public void taskChanged(String task) {
+        signalTask.accept(task);
+    }
+
+    @Override
+    public void disconnected(String container) {
+        signal(runner -> runner.container().is(container));
+    }
+
+    @Override
+    public void terminating(String container) {
+        runners.get().stream()
+                .map(TaskRunner::container)
+                .filter(own -> own.is(container))
+                .forEach(TaskContainer::terminating);
+    }
+
+    @Override
+    public void imagesChanged() {
+        images.renamed();
+        signal(runner -> MovedName.mayMove(runner.orders().assignment()));
+    }
+
+    @Override
+    public void networksChanged() {
+        onNetworkLoss.run();
+    }
+
+    @Override
+    public void anythingChanged() {
+        signal(_ -> true);
+    }
+
+    private void signal(Predicate<TaskRunner> concerned) {
+        runners.get().stream().filter(concerned).forEach(TaskRunner::look);
+    }
+}

@@ -1,0 +1,66 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.view.TaskAssignment;
+import java.util.Optional;
+
+/** Starts a task's container, at most once. Used by one runner thread. */
+final class ContainerStart {
+    private final NodeTools tools;
+    private final EngineOutage outage;
+    private boolean neverRan;
+
+    ContainerStart(NodeTools tools, EngineOutage outage) {
+        this.tools = tools;
+        this.outage = outage;
+    }
+
+    /** Records the container's state as the engine reports it. */
+    void observed(ContainerState container) {
+        neverRan = container.condition() == ContainerState.Condition.CREATED;
+    }
+
+    /** Whether the container may be recreated if it is gone: the task still cannot run twice. */
+    boolean neverRan() {
+        return neverRan;
+    }
+
+    /** What the task must wait for; empty if it may start now. */
+    Optional<String> obstacle(TaskAssignment task) {
+        return tools.leases().allow(task)
+                ? tools.staleTasks().obstacle()
+                : Optional.of("waits for a manager to confirm the lease of this node");
+    }
+
+    void run(TaskAssignment task, ContainerState container) throws RuntimeFailure, InterruptedException {
+        var missing = MountRules.missing(task.spec().container().mounts(), tools.onDisk());
+        if (missing.isPresent()) {
+            throw new RuntimeFailure(Kind.REFUSED, missing.get());
+        }
+        tools.starts().acquire();
+        outage.starts();
+        neverRan = false;
+        try {
+            tools.runtime().start(container.container());
+        } catch (RuntimeFailure failure) {
+            throw failure.unreachable() ? failure : failed(container, failure);
+        } finally {
+            tools.starts().release();
+        }
+    }
+
+    /** A failed start may have run part of the way, so it is retried only if the container or one of its networks was pruned. */
+    private RuntimeFailure failed(ContainerState container, RuntimeFailure failure) throws RuntimeFailure {
+        var message = "starting container failed: " + failure.text();
+        if (!failure.objectRemoved()) {
+            return new RuntimeFailure(Kind.REFUSED, message);
+        }
+        neverRan = true;
+        tools.networks().doubt();
+        // The container refers to the removed network by id, so a recreated network does not help it.
+        tools.runtime().remove(container.container());
+        return new RuntimeFailure(Kind.BROKEN, message);
+    }
+}

@@ -1,0 +1,128 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.ContainerState.Condition;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.view.TaskAssignment;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds a task's container and undoes what Docker commands on the node did to it. Only its public methods are thread-safe. */
+public final class TaskContainer {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskContainer.class);
+
+    private final NodeTools tools;
+    private volatile Optional<String> id;
+    private volatile boolean terminated;
+    private Optional<Duration> pausedSince = Optional.empty();
+
+    /** {@code recordedId}: from the task's status before the daemon restarted. */
+    TaskContainer(NodeTools tools, Optional<String> recordedId) {
+        this.tools = tools;
+        this.id = recordedId;
+    }
+
+    public boolean is(String container) {
+        return id.filter(container::equals).isPresent();
+    }
+
+    /** A client of the engine told the container to terminate. */
+    public void terminating() {
+        terminated = true;
+    }
+
+    /**
+     * The task's status after its container exited although no manager asked for that. Many programs exit with 0 on {@code docker stop}.
+     * Counting that as success would complete an interrupted job, and leave a service that restarts on failure without a task.
+     */
+    Status exited(TaskKey task, Status before, ContainerState container) {
+        var status = Statuses.withContainer(before, container);
+        var now = tools.clock().instant();
+        if (tools.leases().ended(task)) {
+            return Statuses.leaseOver(status, Optional.of(container.exitCode()), now);
+        }
+        return terminated && container.exitCode() == 0
+                ? Statuses.failed(status, now, "task: its container was stopped on the node", Optional.of(0))
+                : Statuses.byItself(status, container, now);
+    }
+
+    /** Looks it up by id first, because {@code docker rename} changes the name. */
+    Optional<ContainerState> find(TaskAssignment task) throws RuntimeFailure {
+        var name = Labels.containerName(task);
+        var found = id.isPresent() ? tools.runtime().inspect(id.get()) : Optional.<ContainerState>empty();
+        if (found.isEmpty()) {
+            found = tools.runtime().inspect(name);
+        }
+        found = found.filter(state ->
+                state.label(Labels.TASK).equals(Optional.of(task.key().task().value())));
+        id = found.map(ContainerState::container);
+        if (found.isPresent() && !found.get().name().equals(name)) {
+            restoreName(found.get(), name);
+        }
+        return found;
+    }
+
+    /** Logs, exec and DNS identify a container by its name. */
+    private void restoreName(ContainerState container, String name) throws RuntimeFailure {
+        try {
+            tools.runtime().rename(container.container(), name);
+            LOG.info("container {} was renamed to {}; restored its name", name, container.name());
+        } catch (RuntimeFailure failure) {
+            if (failure.unreachable()) {
+                throw failure;
+            }
+            LOG.warn("cannot rename container {} back to {}: {}", container.name(), name, failure.text());
+        }
+    }
+
+    /** For a task that must not run. Its replacement may already use its address and volumes, so the grace period is short. */
+    void stopIfRunning(Optional<ContainerState> container) throws RuntimeFailure {
+        if (container.isPresent() && container.get().condition() == Condition.RUNNING) {
+            LOG.warn(
+                    "stopping container {}: its task is not supposed to run",
+                    container.get().name());
+            tools.runtime().stop(container.get().container(), AgentLimits.MANUAL_START_GRACE);
+        }
+    }
+
+    /** Unpauses a container that stays paused. A short pause is normal: {@code docker commit} and backup tools cause one. */
+    void limitPause(ContainerState container) throws RuntimeFailure {
+        if (!container.paused()) {
+            pausedSince = Optional.empty();
+            return;
+        }
+        var now = tools.leases().clock().uptime();
+        var since = pausedSince.orElse(now);
+        pausedSince = Optional.of(since);
+        if (now.minus(since).compareTo(AgentLimits.PAUSE) >= 0) {
+            LOG.warn("unpausing container {} after {} s", container.name(), AgentLimits.PAUSE.toSeconds());
+            tools.runtime().unpause(container.container());
+            pausedSince = Optional.empty();
+        }
+    }
+
+    /** The name of a network on which the running container no longer has the task's address. */
+    Optional<String> lostNetwork(TaskAssignment task, ContainerState container) {
+        return container
+                .addresses()
+                .flatMap(present -> task.addresses().stream()
+                        .filter(assigned -> !present.contains(assigned.address()))
+                        .findFirst()
+                        .map(assigned -> tools.networks()
+                                .find(assigned.network())
+                                .map(network -> network.spec().name())
+                                .orElse(assigned.network().value())));
+    }
+
+    /** Stops it with the task's grace period, and returns its exit code. */
+    int stop(TaskAssignment task, ContainerState container) throws RuntimeFailure {
+        tools.runtime().stop(container.container(), task.spec().container().stopGrace());
+        return tools.runtime().inspect(container.container()).orElse(container).exitCode();
+    }
+}
