@@ -7,6 +7,7 @@ final class ServiceChecks {
     /** Adds a refusal to the draft for each check that fails. */
     static void run(PlanDraft draft) {
         PortConflicts.check(draft);
+FixedAddressCheck.run(draft);
         if (draft.refusals.isEmpty() && !draft.options().allowPending()) {
             PlacementCheck.check(draft, draft.state().with(draft.changes));
         }

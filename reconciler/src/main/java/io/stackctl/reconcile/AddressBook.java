@@ -1,5 +1,8 @@
 package io.stackctl.reconcile;
 
+import java.util.Collections;
+import io.stackctl.spec.ServiceSpec;
+import java.util.SortedMap;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
@@ -26,7 +29,12 @@ final class AddressBook {
     private static final int SMALL_PART = 28;
 
     private final TreeMap<NetworkId, BitSet> held = new TreeMap<>();
-    private final TreeMap<NetworkId, SortedSet<Ipv4Address>> named = new TreeMap<>();
+    
+/** The fixed addresses of current specs; nothing else gets one. */
+private final TreeMap<NetworkId, SortedSet<Ipv4Address>> reserved = new TreeMap<>();
+
+/** The fixed addresses of all stored specs, which a rollback or a waiting deploy can need; given to others last. */
+private final TreeMap<NetworkId, SortedSet<Ipv4Address>> avoided = new TreeMap<>();
 
     /** Walks all tasks once for the networks that are not known yet. */
     void learn(ClusterState state, Collection<NetworkId> networks) {
@@ -50,14 +58,9 @@ final class AddressBook {
                     state.networks().get(id).ifPresent(network -> hold(network, address));
                 }
             });
-            for (var attachment : state.spec(service).networks()) {
-                var network = names.get(attachment.network());
-                if (network != null && attachment.address().isPresent()) {
-                    named.computeIfAbsent(network, _ -> new TreeSet<>())
-                            .add(attachment.address().get());
-                }
-            }
-        }
+            noteFixed(state.spec(service), names, reserved);
+}
+state.specs().forEach(spec -> noteFixed(spec, names, avoided));
         for (var tasks : state.tasks().byService()) {
             for (var task : tasks) {
                 if (task.alive()) {
@@ -67,7 +70,20 @@ final class AddressBook {
         }
     }
 
-    private void learn(ClusterState state, SortedSet<NetworkId> wanted, Task task) {
+    private static void noteFixed(ServiceSpec spec, SortedMap<String, NetworkId> networks, SortedMap<NetworkId, SortedSet<Ipv4Address>> into) {
+for (var attachment : spec.networks()) {
+var network = networks.get(attachment.network());
+if (network != null) {
+attachment.address().ifPresent(address -> into.computeIfAbsent(network, _ -> new TreeSet<>()).add(address));
+}
+}
+}
+
+private static SortedSet<Ipv4Address> on(Network network, SortedMap<NetworkId, SortedSet<Ipv4Address>> fixed) {
+return fixed.getOrDefault(network.id(), Collections.emptySortedSet());
+}
+
+private void learn(ClusterState state, SortedSet<NetworkId> wanted, Task task) {
         for (var given : task.addresses()) {
             if (wanted.contains(given.network())) {
                 state.networks().get(given.network()).ifPresent(network -> hold(network, given.address()));
@@ -93,16 +109,16 @@ final class AddressBook {
 
     /**
      * The next free address after the last one given, from the start again at the end. Never the network's own, its
-     * broadcast address, or the one kept for a gateway.
-     */
-    Optional<Ipv4Address> next(Network network) {
-        return next(network, new TreeSet<>());
-    }
+     * broadcast address, the one kept for a gateway, or a service's fixed address.
+ */
+Optional<Ipv4Address> next(Network network) {
+return next(network, on(network, avoided)).or(() -> next(network, on(network, reserved)));
+}
 
     /** For the bridge of one more node: the kept address, or the next. */
     Optional<Ipv4Address> gateway(Network network) {
         var kept = keptForGateway(network);
-        return free(network, kept) ? Optional.of(kept) : next(network);
+        return free(network, kept) && !on(network, avoided).contains(kept) ? Optional.of(kept) : next(network);
     }
 
     /**
@@ -117,17 +133,14 @@ final class AddressBook {
         for (long first = subnet.size() - size; first >= Math.max(size, subnet.size() / 2); first -= size) {
             int held = taken.nextSetBit((int) first);
             var part = new Subnet(subnet.base().plus(first), prefix);
-            if ((held < 0 || held >= first + size) && !part.contains(keptForGateway(network))) {
+            if ((held < 0 || held >= first + size) && !part.contains(keptForGateway(network)) && on(network, avoided).stream().noneMatch(part::contains)) {
                 return Optional.of(part);
             }
         }
         return Optional.empty();
     }
 
-    /** The same, but none that a spec names for its task: for holders that would never give it back. */
-    Optional<Ipv4Address> nextForGood(Network network) {
-        return next(network, named.getOrDefault(network.id(), new TreeSet<>()));
-    }
+    
 
     private Optional<Ipv4Address> next(Network network, SortedSet<Ipv4Address> but) {
         var subnet = network.subnet().orElseThrow();

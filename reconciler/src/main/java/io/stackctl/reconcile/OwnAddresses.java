@@ -51,7 +51,7 @@ final class OwnAddresses {
             return false;
         }
         draft.addresses().learn(draft.state(), List.of(network.id()));
-        var free = draft.addresses().nextForGood(network);
+        var free = draft.addresses().next(network);
         if (free.isEmpty()) {
             return false;
         }
