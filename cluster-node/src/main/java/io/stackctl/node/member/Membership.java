@@ -37,6 +37,7 @@ import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.CertificateFiles;
 import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.NodeCredentials;
+import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.node.tunnel.Tunnels;
 import io.stackctl.spec.Immutable;
@@ -57,6 +58,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A daemon's place in a cluster: its agent, its names and ports, and its part as a manager. Starts and ends them in order. */
 public final class Membership implements AutoCloseable {
@@ -108,7 +110,7 @@ public final class Membership implements AutoCloseable {
         this.runtime = engines.apply(owner);
         this.retries = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("network-retries").factory());
-        var tunnels = new Tunnels(identity.node(), identity.dataPath());
+        var tunnels = new Tunnels(identity.node(), identity.dataPath(), this::clusterHosts);
         this.network = new NodeNetwork(
                 tunnels,
                 new Firewall(identity.node()),
@@ -157,6 +159,14 @@ public final class Membership implements AutoCloseable {
     /** What the certificate says; a node that has none yet is founding its cluster. */
     private static boolean manages(Optional<NodeCredentials> found) {
         return found.map(own -> own.certificate().role() == Node.Role.MANAGER).orElse(true);
+    }
+
+    /** The advertised host, which is empty on a node that joined without one, then those of the managers. */
+    private List<String> clusterHosts() {
+        var ofManagers = managers.known().stream().map(PeerAddress::parse).flatMap(Optional::stream);
+        return Stream.concat(Stream.of(identity.address()), ofManagers)
+                .map(PeerAddress::host)
+                .toList();
     }
 
     FirstPackets firstPackets() {

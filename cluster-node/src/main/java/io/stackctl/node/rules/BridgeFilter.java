@@ -4,6 +4,7 @@ import io.stackctl.node.tunnel.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The part of the kernel that shows the firewall what containers of one network send to each other: without it the answers to a service
@@ -35,14 +36,26 @@ final class BridgeFilter {
         }
     }
 
-    /** {@code bridge}: its folder below /sys/class/net. */
-    static void switchOn(Path bridge) throws IOException {
-        set(bridge.resolve("bridge/nf_call_iptables"));
+    /**
+     * Sets a bridge option such as {@code nf_call_iptables} to 1. Options are read from /sys, which is cheap, but written through netlink,
+     * because /sys is read-only in some system containers.
+     *
+     * @param bridge its directory below /sys/class/net
+     */
+    static void switchOn(HostProgram ip, Path bridge, String option) throws IOException {
+        if (isOff(bridge.resolve("bridge").resolve(option))) {
+            ip.doAll(List.of("link set " + bridge.getFileName() + " type bridge " + option + " 1"));
+        }
     }
 
-    static void set(Path flag) throws IOException {
-        if (!Files.readString(flag).strip().equals("1")) {
-            Files.writeString(flag, "1");
+    /** {@code port}: its directory below the bridge's {@code brif}. */
+    static void enableHairpin(HostProgram ip, Path port) throws IOException {
+        if (isOff(port.resolve("hairpin_mode"))) {
+            ip.doAll(List.of("link set " + port.getFileName() + " type bridge_slave hairpin on"));
         }
+    }
+
+    private static boolean isOff(Path option) throws IOException {
+        return !Files.readString(option).strip().equals("1");
     }
 }

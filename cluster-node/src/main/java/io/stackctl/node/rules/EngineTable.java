@@ -4,6 +4,7 @@ import io.stackctl.node.tunnel.ConnectionMark;
 import io.stackctl.node.tunnel.HostProgram;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -12,8 +13,10 @@ import java.util.regex.Pattern;
  */
 final class EngineTable {
     private static final String NAME = "docker-bridges";
-    private static final Pattern ACCEPTED =
-            Pattern.compile("meta mark (?:(?:&|and) 0x([0-9a-f]{1,8}) == )?0x([0-9a-f]{1,8}) .*accept");
+    /** Depending on its version, nft lists a mask as {@code & MASK == VALUE} or, if the mask is a prefix, as {@code VALUE/LENGTH}. */
+    private static final Pattern ACCEPTED = Pattern.compile(
+            "meta mark (?:(?:&|and) 0x(?<mask>[0-9a-f]{1,8}) == )?0x(?<value>[0-9a-f]{1,8})(?:/(?<length>\\d{1,2}))? .*accept");
+
     private static final int HEXADECIMAL = 16;
 
     private final HostProgram nft;
@@ -34,11 +37,16 @@ final class EngineTable {
 
     /** {@code table}: as {@code nft list table} shows it. */
     static Forwarding in(String table) {
-        return ACCEPTED.matcher(table).results().anyMatch(rule -> {
-                    int mask = rule.group(1) == null ? -1 : Integer.parseUnsignedInt(rule.group(1), HEXADECIMAL);
-                    return (ConnectionMark.OURS & mask) == Integer.parseUnsignedInt(rule.group(2), HEXADECIMAL);
-                })
+        return ACCEPTED.matcher(table).results().anyMatch(EngineTable::matchesOurMark)
                 ? Forwarding.MARKED
                 : Forwarding.NONE;
+    }
+
+    private static boolean matchesOurMark(MatchResult rule) {
+        int length = rule.group("length") == null ? Integer.SIZE : Integer.parseInt(rule.group("length"));
+        int mask = rule.group("mask") == null
+                ? (int) (-1L << (Integer.SIZE - length))
+                : Integer.parseUnsignedInt(rule.group("mask"), HEXADECIMAL);
+        return (ConnectionMark.OURS & mask) == Integer.parseUnsignedInt(rule.group("value"), HEXADECIMAL);
     }
 }

@@ -48,7 +48,7 @@ final class Ipv6Bridges {
         for (var bridge : bridges) {
             var folder = INTERFACES.resolve(bridge.name());
             if (Files.isDirectory(folder.resolve("bridge"))) {
-                BridgeFilter.set(folder.resolve("bridge/nf_call_ip6tables"));
+                BridgeFilter.switchOn(ip, folder, "nf_call_ip6tables");
                 next.put(bridge.name(), follow(bridge, folder, there, lines));
             }
         }

@@ -5,7 +5,6 @@ import io.stackctl.node.tunnel.HostProgram;
 import io.stackctl.spec.Ipv4Address;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,7 +46,7 @@ final class ServiceBridges {
         for (var bridge : bridges) {
             var folder = INTERFACES.resolve(bridge.name());
             if (Files.isDirectory(folder.resolve("bridge"))) {
-                BridgeFilter.switchOn(folder);
+                BridgeFilter.switchOn(ip, folder, "nf_call_iptables");
                 next.put(bridge.name(), follow(bridge, folder, lines));
             }
         }
@@ -113,18 +112,21 @@ final class ServiceBridges {
      * @param done ports that were seen to; each new one has a name that chance gave it
      * @return those that are there
      */
-    private static SortedSet<String> letTasksReachThemselves(Path bridge, SortedSet<String> done) throws IOException {
+    private SortedSet<String> letTasksReachThemselves(Path bridge, SortedSet<String> done) throws IOException {
         var there = new TreeSet<String>();
         try (var ports = Files.newDirectoryStream(bridge.resolve("brif"), "veth*")) {
             for (var port : ports) {
                 var name = String.valueOf(port.getFileName());
                 try {
                     if (!done.contains(name)) {
-                        BridgeFilter.set(port.resolve("hairpin_mode"));
+                        BridgeFilter.enableHairpin(ip, port);
                     }
                     there.add(name);
-                } catch (NoSuchFileException gone) {
-                    // The container has ended meanwhile.
+                } catch (IOException failure) {
+                    // The port disappears when its container exits.
+                    if (Files.exists(port)) {
+                        throw failure;
+                    }
                 }
             }
         }

@@ -88,8 +88,8 @@ final class TransitDevice {
                         .allMatch(address -> address.getNetworkPrefixLength() == transit.prefix());
     }
 
-    /** {@code mtu}: asked only when the interface is made, for it takes a look at all interfaces of the machine. */
-    void follow(Transit transit, String owner, IntSupplier mtu) throws IOException {
+    /** {@code underlayMtu}: called only when the interface is set up, because it lists all interfaces of the host. */
+    void follow(Transit transit, String owner, IntSupplier underlayMtu) throws IOException {
         if (told.isPresent() && followed.equals(Optional.of(transit)) && isOf(owner)) {
             return;
         }
@@ -109,12 +109,14 @@ final class TransitDevice {
             ip.doAll(List.of(
                     "link add %s address %s type vxlan id %d dstport %d nolearning"
                             .formatted(NAME, HardwareAddress.of(transit.own()), Vxlan.TRANSIT, transit.port()),
-                    "link set %s mtu %d alias %s up".formatted(NAME, mtu.getAsInt(), owner)));
+                    "link set %s alias %s".formatted(NAME, owner)));
             told = Optional.empty();
         }
         if (told.isEmpty()) {
+            // Also on an existing device: an earlier daemon may have set another MTU.
+            int mtu = Math.max(Vxlan.LEAST_MTU, underlayMtu.getAsInt() - Vxlan.OVERHEAD);
             ip.doAll(List.of(
-                    "link set " + NAME + " up",
+                    "link set " + NAME + " mtu " + mtu + " up",
                     "address replace " + transit.own() + "/" + transit.prefix() + " dev " + NAME));
             letClientsThrough();
             told = Optional.of(new Told(

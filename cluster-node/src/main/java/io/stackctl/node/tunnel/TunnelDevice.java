@@ -6,6 +6,7 @@ import io.stackctl.cluster.Table;
 import io.stackctl.node.docker.Bridge;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Subnet;
+import io.stackctl.view.NodePicture;
 import io.stackctl.view.Tunnel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +52,16 @@ final class TunnelDevice {
 
     static String name(NetworkId network) {
         return PREFIX + Bridge.hash(network);
+    }
+
+    /** The ports and the local address, which cannot be changed on an existing device. */
+    static List<String> settings(Optional<NodePicture> state) {
+        return state.flatMap(NodePicture::transit)
+                .map(transit -> List.of(
+                        Integer.toString(transit.port()),
+                        Integer.toString(transit.wireguardPort()),
+                        transit.nodes().getOrDefault(transit.own(), "")))
+                .orElse(List.of());
     }
 
     /** Whether the engine has made the network's bridge. */

@@ -4,7 +4,6 @@ import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Table;
-import io.stackctl.cluster.Vxlan;
 import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.NetworkAssignment;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +40,7 @@ public final class Tunnels implements NetworkJoiner {
     private Optional<HostProgram> fdb = Optional.empty();
     private final NodeId node;
     private final String address;
+    private final Supplier<List<String>> clusterHosts;
     private final VxlanSupport vxlan = new VxlanSupport();
     /** As it was last, while an interface waits for its address. */
     private Optional<DataPath> path = Optional.empty();
@@ -61,6 +62,12 @@ public final class Tunnels implements NetworkJoiner {
      * empty for the one by which the node is known.
      */
     public Tunnels(NodeId node, String address) {
+        this(node, address, List::of);
+    }
+
+    /** {@code clusterHosts}: the node's advertised address, then those of managers. They identify the interface whose MTU counts. */
+    public Tunnels(NodeId node, String address, Supplier<List<String>> clusterHosts) {
+        this.clusterHosts = clusterHosts;
         this.node = node;
         this.address = address;
         this.wireguard = new WireguardDevice(node.value());
@@ -77,7 +84,7 @@ public final class Tunnels implements NetworkJoiner {
     public synchronized Optional<DataPath> describe() {
         find();
         path = ip.isPresent() && fdb.isPresent() && vxlan.isThere(ip.get())
-                ? Underlay.path(address)
+                ? Underlay.path(address, clusterHosts.get())
                         .map(found -> found.withWireguardKey(
                                 wireguard.publicKey(ip.orElseThrow()).orElse("")))
                         .or(() -> path)
@@ -118,7 +125,7 @@ public final class Tunnels implements NetworkJoiner {
                     throw new IOException("no interface has " + own(way) + ", by which other nodes knew this one:"
                             + " encrypted networks wait for that address, or for a manager");
                 }
-                int mtu = WireguardDevice.mtu(Underlay.mtu(address), device.mtu());
+                int mtu = WireguardDevice.mtu(underlayMtu(), device.mtu());
                 wireguard.hold(ip.get(), own(way), way.wireguardPort(), mtu);
             }
             device.join(network.tunnel().get(), encrypted ? way().map(Tunnels::own) : Optional.empty());
@@ -223,7 +230,7 @@ public final class Tunnels implements NetworkJoiner {
 
     private void followAll(NodePicture picture) throws IOException {
         boolean first = latest.isEmpty();
-        if (!ports(latest).equals(ports(Optional.of(picture)))) {
+        if (!TunnelDevice.settings(latest).equals(TunnelDevice.settings(Optional.of(picture)))) {
             // The devices have the port in them, and encrypted ones this node's address: each is made anew.
             joined.clear();
         }
@@ -261,29 +268,20 @@ public final class Tunnels implements NetworkJoiner {
         if (picture.transit().filter(TransitDevice::leadsAnywhere).isPresent() && ip.isPresent() && fdb.isPresent()) {
             transit = transit.or(() -> Optional.of(new TransitDevice(ip.get(), fdb.get())));
             try {
-                transit.get()
-                        .follow(
-                                picture.transit().get(),
-                                node.value(),
-                                () -> Math.max(Vxlan.LEAST_MTU, Underlay.mtu(address) - Vxlan.OVERHEAD));
+                transit.get().follow(picture.transit().get(), node.value(), this::underlayMtu);
             } finally {
                 stale |= transit.get().isStale();
             }
         }
     }
 
+    private int underlayMtu() {
+        return Underlay.mtu(address, clusterHosts.get());
+    }
+
     /** Whether a tunnel still sends packets where an older picture said. One that cannot be made at all leads nobody astray. */
     public synchronized boolean isStale() {
         return stale;
-    }
-
-    private static List<String> ports(Optional<NodePicture> picture) {
-        return picture.flatMap(NodePicture::transit)
-                .map(way -> List.of(
-                        Integer.toString(way.port()),
-                        Integer.toString(way.wireguardPort()),
-                        way.nodes().getOrDefault(way.own(), "")))
-                .orElse(List.of());
     }
 
     /** Whether there are nodes on other machines; empty until the managers have said so. */

@@ -16,6 +16,13 @@ class BridgeFilterTest {
     private static final String OF_ALL_BRIDGES = "/proc/sys/net/bridge/bridge-nf-call-iptables";
     private static final String NODE = command(Node.class);
 
+    /** Wraps {@code ip} so that commands for the bridge's options name a device that does not exist. */
+    private static final String BRIDGE_OPTIONS_FAIL = """
+            ip=$(readlink -f %s) && mkdir /run/real && cp $ip /run/real/ip &&
+            printf '#!/bin/sh\\nsed -u "s/^link set br-/link set no-/" | /run/real/ip "$@"\\n' > /run/ip &&
+            chmod +x /run/ip && mount --bind /run/ip $ip &&
+            """.formatted(Commands.path("ip", "iproute2"));
+
     private static String command(Class<?> main) {
         return "'" + String.join("' '", Commands.java(main)) + "'";
     }
@@ -69,9 +76,31 @@ class BridgeFilterTest {
     @Test
     void aNodeThatCannotMakeItsBridgeAnswerForServicesDoesNotFollow() {
         try (var hosts = WiredHosts.of("host 1\nbridge 1 br-0123456789ab 10.5.0\n")) {
-            assertThat(hosts.read("h1", "mount -o remount,bind,ro /sys && " + NODE))
-                    .contains("nf_call_iptables", "follows: false");
+            assertThat(hosts.read("h1", BRIDGE_OPTIONS_FAIL + NODE)).contains("nf_call_iptables", "follows: false");
             assertThat(hosts.read("h1", NODE)).contains("follows: true");
+        }
+    }
+
+    @Test
+    void serviceAddressesWorkWithAReadOnlySys() {
+        try (var hosts = WiredHosts.of("""
+                host 1
+                bridge 1 br-0123456789ab 10.5.0
+                container 1 br-0123456789ab 10.5.0.2 task
+                container 1 br-0123456789ab 10.5.0.4 client
+                """)) {
+            hosts.run("h1", "echo 0 > " + OF_ALL_BRIDGES);
+
+            assertThat(hosts.read("h1", "mount -o remount,bind,ro /sys && " + NODE))
+                    .contains("follows: true");
+
+            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("task 10.5.0.4");
+
+            hosts.run("h1", "ip link add veth1 type veth peer name peer1 && ip link set veth1 master br-0123456789ab");
+            assertThat(hosts.read("h1", "mount -o remount,bind,ro /sys && " + NODE))
+                    .contains("follows: true");
+            assertThat(hosts.read("h1", "cat /sys/class/net/veth1/brport/hairpin_mode"))
+                    .isEqualTo("1");
         }
     }
 

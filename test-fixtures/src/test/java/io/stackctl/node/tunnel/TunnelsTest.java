@@ -54,6 +54,18 @@ class TunnelsTest {
     }
 
     @Test
+    void theMtuIsThatOfTheInterfaceBetweenNodes() {
+        assertThat(inOwnNetwork(VpnNode.class))
+                .containsSubsequence(
+                        "advertises its VPN address: 1280",
+                        "joined over the VPN: 1280",
+                        "advertises a host name: 1280",
+                        "advertises its public address: 1492",
+                        "advertises loopback: 1492",
+                        "has a data path address: 1492");
+    }
+
+    @Test
     void theWaysBackToOtherNodesAreRestoredWhicheverPartIsTaken() {
         var said = inOwnNetwork(
                 NodeLosingRoutes.class,
