@@ -3,6 +3,7 @@ package io.stackctl.node;
 import io.stackctl.node.member.NodeConfig;
 import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
+import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.logging.Level;
 import org.slf4j.Logger;
@@ -35,6 +36,7 @@ public final class Main {
     private static void run(NodeConfig config) throws InterruptedException {
         var log = LoggerFactory.getLogger(Main.class);
         OLD_MESSAGES.setLevel(Level.SEVERE);
+        LogFile.of(Path.of("/proc/self")).ifPresent(LogFile::start);
         FatalExit fatal = (cause, fault) -> halt(log, cause, fault);
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, fault) -> halt(log, "thread " + thread.getName() + " failed", fault));

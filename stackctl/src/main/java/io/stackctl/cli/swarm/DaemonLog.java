@@ -30,7 +30,9 @@ record DaemonLog(Path file, long from) {
 
     private List<String> lines() {
         try (var log = new RandomAccessFile(file.toFile(), "r")) {
-            log.seek(Math.max(from, log.length() - Limits.DAEMON_LOG_BYTES));
+            // A daemon that starts with a large log rotates it.
+            long start = log.length() < from ? 0 : from;
+            log.seek(Math.max(start, log.length() - Limits.DAEMON_LOG_BYTES));
             var bytes = new byte[(int) (log.length() - log.getFilePointer())];
             log.readFully(bytes);
             return new String(bytes, StandardCharsets.UTF_8)

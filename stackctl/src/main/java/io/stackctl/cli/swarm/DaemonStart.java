@@ -10,6 +10,7 @@ import io.stackctl.cli.command.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,11 @@ final class DaemonStart {
         Path log = dataDirectory.resolve("stackd.log");
         try {
             Files.createDirectories(dataDirectory);
-            long before = Files.exists(log) ? Files.size(log) : 0;
+            if (!Files.exists(log)) {
+                Files.createFile(
+                        log, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            }
+            long before = Files.size(log);
             var process = new ProcessBuilder(command(program))
                     .redirectInput(new java.io.File("/dev/null"))
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
