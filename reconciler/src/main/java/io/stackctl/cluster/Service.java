@@ -222,6 +222,27 @@ public record Service(
                 due);
     }
 
+    /** With another version to roll back to. */
+    public Service withPrevious(SpecVersion other) {
+        return new Service(
+                id,
+                stack,
+                name,
+                version,
+                Optional.of(other),
+                progress,
+                ports,
+                createdAt,
+                updatedAt,
+                removing,
+                addresses,
+                transit,
+                stopped,
+                canary,
+                preDeploy,
+                due);
+    }
+
     /** Without tasks until it is started again. */
     public Service stopped(Progress then, Instant at) {
         return new Service(

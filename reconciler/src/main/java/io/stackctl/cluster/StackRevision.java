@@ -112,6 +112,23 @@ public record StackRevision(
                 rest);
     }
 
+    public StackRevision withServices(SortedMap<String, SpecKey> others) {
+        return new StackRevision(
+                number,
+                at,
+                author,
+                message,
+                gitRevision,
+                restores,
+                others,
+                networks,
+                secrets,
+                configs,
+                result,
+                onFailure,
+                rest);
+    }
+
     /** With services that wait, or do not any more. */
     public StackRevision withRest(Optional<Rest> other) {
         return new StackRevision(

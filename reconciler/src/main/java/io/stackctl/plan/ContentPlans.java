@@ -5,8 +5,6 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
 import io.stackctl.cluster.SecretId;
-import io.stackctl.cluster.Service;
-import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StoredConfig;
@@ -15,7 +13,6 @@ import io.stackctl.spec.ContentVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /** Secrets and configs that are made and removed on their own, outside of any stack. */
 public final class ContentPlans {
@@ -64,15 +61,14 @@ public final class ContentPlans {
             return new Outcome.Refused(new Refusal.Unknown(new Subject(kind, nameOrId), Nearest.to(nameOrId, known)));
         }
         var row = found.get();
-        var users = users(state, kind, row.name(), Optional.of(row.version())).stream()
-                .map(Service::name)
-                .toList();
+        var users = Users.of(state).ofContent(kind, row.name(), Optional.of(row.version()));
         if (!users.isEmpty()) {
             return new Outcome.Refused(new Refusal.InUse(row.subject(), users));
         }
         return needing(state, row)
                 .<Outcome>map(Outcome.Refused::new)
-                .orElseGet(() -> new Outcome.Accepted(row.id(), row.name(), List.of(removal(row))));
+                .orElseGet(() -> new Outcome.Accepted(
+                        row.id(), row.name(), StackRemoval.withEmptyStack(state, row.stack(), removal(row))));
     }
 
     /** The object that a user means; of several versions of a name the newest. */
@@ -90,31 +86,10 @@ public final class ContentPlans {
         return byPrefix.size() == 1 ? Optional.of(byPrefix.getFirst()) : Optional.empty();
     }
 
-    /** Services that refer to it now, or still have tasks that do. Without a version: to any of its versions. */
-    static List<Service> users(ClusterState state, ObjectKind kind, String name, Optional<ContentVersion> version) {
-        return state.services()
-                .values()
-                .filter(service -> specsInUse(state, service)
-                        .flatMap(key -> state.specs().get(key).stream())
-                        .flatMap(spec -> ContentRow.references(spec, kind).stream())
-                        .anyMatch(file -> file.name().equals(name)
-                                && (version.isEmpty() || file.version().equals(version))))
-                .toList();
-    }
-
-    private static Stream<SpecKey> specsInUse(ClusterState state, Service service) {
-        var running = state.tasks()
-                .of(service.id())
-                .values()
-                .filter(task -> task.alive())
-                .map(task -> task.spec());
-        return Stream.concat(service.removing() ? Stream.of() : Stream.of(service.spec()), running)
-                .distinct();
-    }
-
     private static Optional<Refusal> needing(ClusterState state, ContentRow row) {
         return row.stack()
                 .flatMap(id -> state.stacks().get(id))
+                .filter(stack -> StackRemoval.hasMembers(state, stack))
                 .flatMap(stack -> stack.revisions().reversed().stream()
                         .filter(revision -> refers(revision, row))
                         .findFirst()

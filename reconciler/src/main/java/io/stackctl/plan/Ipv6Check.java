@@ -67,7 +67,7 @@ final class Ipv6Check {
         return Owners.network(state, asked.name())
                         .filter(live -> live.spec().ipv6().isEmpty())
                         .isPresent()
-                && Owners.onNetwork(state, asked.name()).findAny().isPresent();
+                && !Users.of(state).ofNetwork(asked.name()).isEmpty();
     }
 
     /** What whoever asked for IPv6 addresses should know. */

@@ -9,6 +9,7 @@ import io.stackctl.cluster.ServiceLogins;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.spec.Immutable;
+import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,26 +35,29 @@ public final class LoginPlans {
         }
         var after = before.with(planned);
         var changes = new ArrayList<>(planned);
-        given.forEach((name, registries) -> {
-            var services = new ArrayList<ServiceId>();
-            id(after, name).ifPresent(services::add);
-            Owners.service(after, PreDeploys.name(name))
-                    .filter(Service::preDeploy)
-                    .map(Service::id)
-                    .ifPresent(services::add);
-            for (var service : services) {
-                kept(after, service, registries).ifPresent(logins -> changes.add(new Change.PutLogins(logins)));
-            }
-        });
+        given.forEach((name, registries) -> serviceId(after, name)
+                .flatMap(service -> kept(after, service, registries))
+                .ifPresent(logins -> changes.add(new Change.PutLogins(logins))));
         return changes;
     }
 
-    /** Also of a service that is yet to be made, when what runs before it has ended. */
-    private static Optional<ServiceId> id(ClusterState after, String name) {
+    /** The names under which b0a0f09 may have sealed the credentials of a pre-deploy job: those of the services whose command it could run. */
+    public static List<String> formerNames(ClusterState state, Service job) {
+        return state.specs()
+                .values()
+                .map(ServiceSpec::name)
+                .filter(name -> job.preDeploy() && PreDeploys.name(name).equals(job.name()))
+                .distinct()
+                .toList();
+    }
+
+    /** The service of that name, which may still wait to be created until pre-deploy commands have succeeded. */
+    public static Optional<ServiceId> serviceId(ClusterState after, String name) {
         return Owners.service(after, name)
                 .map(Service::id)
                 .or(() -> after.stacks()
                         .values()
+                        .filter(stack -> !stack.removing())
                         .flatMap(stack -> stack.current().filter(StackRevision::waits).stream())
                         .flatMap(revision -> revision.services().values().stream())
                         .filter(key -> after.spec(key).name().equals(name))

@@ -2,7 +2,6 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Network;
-import io.stackctl.cluster.Service;
 import io.stackctl.spec.NetworkSpec;
 import java.util.List;
 import java.util.Optional;
@@ -88,8 +87,10 @@ final class NetworkPlanner {
             draft.steps.add(new PlanStep.Change(subject, fields, Effect.IN_PLACE));
             return;
         }
-        var users =
-                Owners.onNetwork(draft.state(), live.name()).map(Service::name).toList();
+        // This deploy replaces the stack's pre-deploy jobs and its release.
+        var users = Users.of(draft.state())
+                .except(service -> service.preDeploy() && draft.owns(service.stack()), draft.stackId())
+                .ofNetwork(live.name());
         if (!users.isEmpty()) {
             draft.refusals.add(new Refusal.NetworkInUse(live.name(), fields, users));
             return;

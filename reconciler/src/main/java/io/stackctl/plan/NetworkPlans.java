@@ -4,7 +4,6 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
-import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
@@ -82,18 +81,21 @@ public final class NetworkPlans {
         if (live.stack().isEmpty() && live.name().equals(NetworkSpec.INGRESS)) {
             return new Outcome.Refused(new Refusal.Predefined(live.name(), Refusal.Predefined.Wish.REMOVE));
         }
-        var users = Owners.onNetwork(state, live.name()).map(Service::name).toList();
+        var users = Users.of(state).ofNetwork(live.name());
         if (!users.isEmpty()) {
             return new Outcome.Refused(new Refusal.InUse(Subject.of(live), users));
         }
         return needing(state, live)
                 .<Outcome>map(Outcome.Refused::new)
-                .orElseGet(() -> new Outcome.Accepted(live, List.of(new Change.PutNetwork(live.onTheWayOut()))));
+                .orElseGet(() -> new Outcome.Accepted(
+                        live,
+                        StackRemoval.withEmptyStack(state, live.stack(), new Change.PutNetwork(live.onTheWayOut()))));
     }
 
     private static Optional<Refusal> needing(ClusterState state, Network live) {
         return live.stack()
                 .flatMap(id -> state.stacks().get(id))
+                .filter(stack -> StackRemoval.hasMembers(state, stack))
                 .flatMap(stack -> stack.revisions().reversed().stream()
                         .filter(revision -> revision.networks().contains(live.id()))
                         .findFirst()

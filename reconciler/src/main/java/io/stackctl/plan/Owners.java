@@ -5,6 +5,8 @@ import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.RunOnce;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -51,10 +53,23 @@ final class Owners {
         return networks(state).filter(network -> network.name().equals(name)).findFirst();
     }
 
-    /** Services whose tasks are, or will be, on the network. */
-    static Stream<Service> onNetwork(ClusterState state, String network) {
+    /** Whether the service is a {@code run} of one of the stack's services. It is removed with the stack, but belongs to no revision. */
+    static boolean isRunOf(ClusterState state, Service service, Stack stack) {
+        var spec = state.spec(service);
+        return service.stack().isEmpty()
+                && RunOnce.source(spec).isPresent()
+                && stack.name().equals(spec.labels().get(Namespace.LABEL));
+    }
+
+    /** The stack's services, pre-deploy jobs and runs. */
+    static Stream<Service> members(ClusterState state, Stack stack) {
         return services(state)
-                .filter(service -> state.spec(service).networks().stream()
-                        .anyMatch(attachment -> attachment.network().equals(network)));
+                .filter(service -> service.stack().equals(Optional.of(stack.id())) || isRunOf(state, service, stack));
+    }
+
+    /** The name of a service without that of its stack. */
+    static String shortName(String stack, String service) {
+        var prefix = stack + "_";
+        return service.startsWith(prefix) ? service.substring(prefix.length()) : service;
     }
 }

@@ -2,7 +2,9 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Service;
 import io.stackctl.schedule.Capacity;
+import io.stackctl.spec.RunOnce;
 import java.util.Optional;
 
 /** Refuses services with tasks that no known node could ever run, however empty and whether up or not. */
@@ -14,8 +16,41 @@ final class PlacementCheck {
         for (var planned : draft.planned) {
             if (planned.moves() && asksForMore(draft.state(), planned)) {
                 check(draft, after, planned);
+                if (draft.refusals.isEmpty() && planned.before().isEmpty()) {
+                    ofDerived(draft, after, planned.after());
+                }
             }
         }
+    }
+
+    /**
+     * A pre-deploy job or a {@code run} reserves as much as its service does, and runs beside the tasks of its stack. Those do not make room for it, so
+     * without this check it would wait until its deadline.
+     */
+    static void ofDerived(PlanDraft draft, ClusterState after, Service derived) {
+        var spec = after.spec(derived);
+        var source = RunOnce.source(spec);
+        if (source.isEmpty() || spec.resources().reservation().isNone()) {
+            return;
+        }
+        var stack = derived.stack()
+                .or(() -> source.flatMap(name -> Owners.service(after, name)).flatMap(Service::stack));
+        var running = Owners.services(after)
+                .filter(service -> stack.isPresent()
+                        ? service.stack().equals(stack)
+                        : service.name().equals(source.get()))
+                .filter(service -> !after.spec(service).mode().job())
+                .flatMap(service -> after.tasks().of(service.id()).values())
+                .filter(task -> task.alive() && task.staying())
+                .toList();
+        refuseUnless(
+                Capacity.beside(after, derived.spec(), 1, running),
+                1,
+                derived,
+                draft,
+                after,
+                " beside the running tasks of " + source.get()
+                        + " and its stack; lower the reservation, add a node, or stop the service first");
     }
 
     private static boolean asksForMore(ClusterState state, PlannedService planned) {
@@ -37,14 +72,19 @@ final class PlacementCheck {
                         spec,
                         TaskCounts.nodes(after, planned.spec()).map(Node::id).toList())
                 : Capacity.anywhere(after, spec, wanted);
+        refuseUnless(capacity, wanted, planned.after(), draft, after, "");
+    }
+
+    private static void refuseUnless(
+            Capacity capacity, int wanted, Service service, PlanDraft draft, ClusterState after, String remedy) {
         if (capacity.possible() < wanted) {
             draft.refusals.add(new Refusal.Unplaceable(
-                    planned.after().name(),
+                    service.name(),
                     capacity.possible(),
                     wanted,
                     capacity.reasons().stream()
                             .map(reason -> new Refusal.Unplaceable.NodeReason(
-                                    nodeName(after.nodes().get(reason.node())), reason.reason()))
+                                    nodeName(after.nodes().get(reason.node())), reason.reason() + remedy))
                             .toList()));
         }
     }

@@ -4,8 +4,12 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.SecretId;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
@@ -26,6 +30,7 @@ final class PlanDraft {
     private final Optional<Stack> stack;
     private final StackId stackId;
     private final Optional<StackId> owner;
+    private final TreeMap<ServiceId, SpecVersion> highest = new TreeMap<>();
 
     final List<PlanStep> steps = new ArrayList<>();
     final List<Change> changes = new ArrayList<>();
@@ -45,6 +50,13 @@ final class PlanDraft {
             ClusterState state, ServiceSpec spec, Optional<StackId> owner, DeployOptions options, PlanContext context) {
         var alone = new StackSpec("", List.of(spec), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
         return new PlanDraft(state, alone, options, Contents.NONE, context, Optional.empty(), Optional.of(owner));
+    }
+
+    /** For specs that a revision of the stack has stored already. {@code prune}: services that are not planned give up their ports. */
+    static PlanDraft ofRevision(ClusterState state, Stack stack, DeployOptions options, PlanContext context) {
+        var empty = new StackSpec(
+                stack.name(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        return new PlanDraft(state, empty, options, Contents.NONE, context, Optional.of(stack), Optional.empty());
     }
 
     private PlanDraft(
@@ -116,8 +128,59 @@ final class PlanDraft {
 
     /** The name of a service without that of the stack. */
     String shortName(String service) {
-        var prefix = spec.name() + "_";
-        return service.startsWith(prefix) ? service.substring(prefix.length()) : service;
+        return Owners.shortName(spec.name(), service);
+    }
+
+    /** Adds a service that is created or changed. */
+    void put(PlannedService service) {
+        var after = service.after();
+        if (!state.specs().contains(after.spec())) {
+            changes.add(new Change.PutSpec(after.spec(), service.spec()));
+        }
+        changes.add(new Change.PutService(after));
+        planned.add(service);
+        services.put(shortName(after.name()), after.spec());
+    }
+
+    /** Adds a service that stays as it is. */
+    void keep(Service live, PlanStep.Keep.Reason reason) {
+        var running = state.spec(live);
+        planned.add(new PlannedService(Optional.of(live), Optional.of(running), live, running));
+        services.put(shortName(live.name()), live.spec());
+        steps.add(new PlanStep.Keep(Subject.of(live), reason));
+    }
+
+    /** One more than any version of the service that is still known anywhere. */
+    SpecVersion nextVersion(Service live) {
+        if (highest.isEmpty()) {
+            state.specs().keys().forEach(key -> highest.put(key.service(), key.version()));
+        }
+        var top = highest.getOrDefault(live.id(), live.version());
+        for (var task : state.tasks().of(live.id())) {
+            top = task.version().compareTo(top) > 0 ? task.version() : top;
+        }
+        var next = (top.compareTo(live.version()) > 0 ? top : live.version()).next();
+        highest.put(live.id(), next);
+        return next;
+    }
+
+    /** A service of the draft's owner that does not exist yet. */
+    Service newService(SpecKey key, ServiceSpec wanted, Progress rollout) {
+        return new Service(
+                key.service(),
+                owner,
+                wanted.name(),
+                key.version(),
+                Optional.empty(),
+                rollout,
+                wanted.ports(),
+                context.now(),
+                context.now(),
+                false);
+    }
+
+    SpecKey newKey() {
+        return new SpecKey(new ServiceId(context.ids().next()), SpecVersion.FIRST);
     }
 
     void refuseName(Subject subject, Optional<StackId> owner) {

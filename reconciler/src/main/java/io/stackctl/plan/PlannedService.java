@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
@@ -13,7 +14,15 @@ import java.util.Optional;
  * @param spec that it would have, with all references pinned
  */
 record PlannedService(Optional<Service> before, Optional<ServiceSpec> liveSpec, Service after, ServiceSpec spec) {
-    /** A new spec version is made. */
+    static PlannedService created(Service service, ServiceSpec spec) {
+        return new PlannedService(Optional.empty(), Optional.empty(), service, spec);
+    }
+
+    static PlannedService changed(ClusterState state, Service live, Service after, ServiceSpec spec) {
+        return new PlannedService(Optional.of(live), Optional.of(state.spec(live)), after, spec);
+    }
+
+    /** The service gets another spec version. */
     boolean moves() {
         return before.isEmpty() || !before.get().version().equals(after.version());
     }

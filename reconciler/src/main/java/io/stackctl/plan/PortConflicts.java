@@ -2,18 +2,18 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.spec.PortSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
-/**
- * Published ports are unique over the cluster, but that several services may publish the same one in host mode: those
- * meet, or not, on the nodes.
- */
+/** Published ports are unique in the cluster. Several services may publish the same one in host mode; the scheduler keeps their tasks apart. */
 final class PortConflicts {
     private final PlanDraft draft;
     private final TreeMap<Integer, List<Held>> held = new TreeMap<>();
+    private final TreeSet<ServiceId> displaced = new TreeSet<>();
 
     private record Held(Service holder, PortSpec port, boolean pruned) {}
 
@@ -21,23 +21,29 @@ final class PortConflicts {
         this.draft = draft;
     }
 
-    /** Refuses what clashes; a service that is pruned in the same plan gives its port up at once. */
+    /** Refuses conflicts. A service that the same plan prunes is removed at once if another one takes its port. */
     static void check(PlanDraft draft) {
         var conflicts = new PortConflicts(draft);
+        var planned = new TreeSet<ServiceId>();
+        draft.planned.forEach(service -> planned.add(service.after().id()));
         Owners.services(draft.state())
-                .filter(service -> draft.planned.stream()
-                        .noneMatch(planned -> planned.after().id().equals(service.id())))
+                .filter(service -> !planned.contains(service.id()))
                 .forEach(service -> conflicts.hold(service, draft.options().prune() && draft.owns(service.stack())));
         draft.planned.stream()
-                .filter(planned -> !planned.moves())
-                .forEach(planned -> conflicts.hold(planned.after(), false));
-        draft.planned.stream().filter(PlannedService::moves).forEach(planned -> {
-            conflicts.check(planned.after());
-            conflicts.hold(planned.after(), false);
+                .filter(service -> !service.moves())
+                .forEach(service -> conflicts.hold(service.after(), false));
+        draft.planned.stream().filter(PlannedService::moves).forEach(service -> {
+            conflicts.check(service.after());
+            conflicts.hold(service.after(), false);
         });
         if (draft.refusals.isEmpty()) {
             EncryptionCheck.ofPort(draft).ifPresent(draft.refusals::add);
         }
+    }
+
+    static boolean clash(PortSpec one, PortSpec other) {
+        return one.overlaps(other)
+                && !(one.mode() == PortSpec.PublishMode.HOST && other.mode() == PortSpec.PublishMode.HOST);
     }
 
     private void hold(Service service, boolean pruned) {
@@ -50,36 +56,28 @@ final class PortConflicts {
 
     private void check(Service service) {
         for (var port : service.ports()) {
-            var others = port.published().map(held::get).orElse(null);
-            if (others != null) {
-                others.stream()
-                        .filter(other -> clash(port, other.port()))
-                        .findFirst()
-                        .ifPresent(other -> clash(service, port, other));
-            }
+            var others = port.published().map(held::get).orElse(List.of());
+            // Also in host mode: the new tasks could not be placed beside those of the pruned service.
+            others.stream()
+                    .filter(other -> other.pruned() && port.overlaps(other.port()))
+                    .forEach(this::displace);
+            others.stream()
+                    .filter(other -> !other.pruned() && clash(port, other.port()))
+                    .findFirst()
+                    .ifPresent(other -> draft.refusals.add(new Refusal.PortTaken(
+                            service.name(),
+                            port,
+                            other.holder().name(),
+                            other.holder().id().value(),
+                            other.port().mode(),
+                            leftFile(other.holder()))));
         }
     }
 
-    private static boolean clash(PortSpec one, PortSpec other) {
-        boolean bothHost = one.mode() == PortSpec.PublishMode.HOST && other.mode() == PortSpec.PublishMode.HOST;
-        boolean sameAddress = one.hostAddress().isEmpty()
-                || other.hostAddress().isEmpty()
-                || one.hostAddress().equals(other.hostAddress());
-        return one.protocol() == other.protocol() && !bothHost && sameAddress;
-    }
-
-    private void clash(Service service, PortSpec port, Held other) {
-        if (other.pruned()) {
+    private void displace(Held other) {
+        if (displaced.add(other.holder().id())) {
             draft.changes.add(new Change.PutService(
                     other.holder().onTheWayOut(draft.context().now())));
-        } else {
-            draft.refusals.add(new Refusal.PortTaken(
-                    service.name(),
-                    port,
-                    other.holder().name(),
-                    other.holder().id().value(),
-                    other.port().mode(),
-                    leftFile(other.holder())));
         }
     }
 

@@ -2,114 +2,108 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.ServiceId;
-import io.stackctl.cluster.ServiceLogins;
-import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.Claims;
+import io.stackctl.release.Release;
 import io.stackctl.spec.DnsName;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.RunOnce;
-import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
-/*
- * A deploy is one transaction also here: it makes the specs, networks and contents of the revision, and the services that run
- * the commands. The stack's own services stay as they are, and the revision says that they wait. When all commands have ended
- * well, WaitingRevision changes them; where one fails nothing has to be taken back.
+/**
+ * Plans the first half of a deploy with pre-deploy commands. Its transaction stores the specs, networks and contents of the revision and creates
+ * a job for each command, but changes none of the stack's services. {@link WaitingRevision} is the second half.
  */
-/** The commands that services want to have run before a deploy gives them new tasks. */
 final class PreDeploys {
     private static final String SUFFIX = "-pre-deploy";
 
     private final PlanDraft draft;
-    private final List<Change> changes = new ArrayList<>();
+    private final List<PlannedService> wanting;
 
-    private PreDeploys(PlanDraft draft) {
+    final List<String> warnings = new ArrayList<>();
+
+    PreDeploys(PlanDraft draft) {
         this.draft = draft;
-    }
-
-    /** Of the service that runs the command of that one. */
-    static String name(String service) {
-        return service.substring(0, Math.min(service.length(), DnsName.LONGEST - SUFFIX.length())) + SUFFIX;
-    }
-
-    /** Refuses names that others have. */
-    static void check(PlanDraft draft) {
-        for (var planned : wanting(draft)) {
-            var name = name(planned.spec().name());
-            Owners.service(draft.state(), name)
-                    .filter(taken -> !taken.preDeploy())
-                    .ifPresent(taken -> draft.refuseName(new Subject(ObjectKind.SERVICE, name), taken.stack()));
-        }
-    }
-
-    /** The rest of the revision that waits for them; empty when there is nothing to run. */
-    static Optional<StackRevision.Rest> rest(PlanDraft draft) {
-        return wanting(draft).isEmpty()
-                ? Optional.empty()
-                : Optional.of(new StackRevision.Rest(draft.options().canary()));
-    }
-
-    /** The changes of the plan as they are made now: those of the deploy before go, and those of this one begin. */
-    static List<Change> changes(PlanDraft draft) {
-        var before = new PreDeploys(draft);
-        Owners.services(draft.state(), draft.stackId())
-                .filter(Service::preDeploy)
-                .forEach(old -> before.changes.add(
-                        new Change.PutService(old.onTheWayOut(draft.context().now()))));
-        var wanting = wanting(draft);
-        var waiting = new TreeSet<ServiceId>();
-        if (!wanting.isEmpty()) {
-            draft.planned.forEach(planned -> waiting.add(planned.after().id()));
-        }
-        for (var change : draft.changes) {
-            if (!(change instanceof Change.PutService(var service) && waiting.contains(service.id()))) {
-                before.changes.add(change);
-            }
-        }
-        wanting.forEach(before::run);
-        return before.changes;
-    }
-
-    private static List<PlannedService> wanting(PlanDraft draft) {
-        return draft.planned.stream()
+        this.wanting = draft.planned.stream()
                 .filter(planned -> !planned.spec().preDeploy().isEmpty() && planned.moves())
                 .filter(planned -> planned.before().isEmpty() || planned.replacesTasks())
                 .toList();
     }
 
-    private void run(PlannedService planned) {
-        var spec = spec(planned.spec());
-        var now = draft.context().now();
-        var service = new Service(
-                        new ServiceId(draft.context().ids().next()),
-                        draft.owner(),
-                        spec.name(),
-                        SpecVersion.FIRST,
-                        Optional.empty(),
-                        ServiceMove.of(draft).rolling(spec),
-                        spec.ports(),
-                        now,
-                        now,
-                        false)
-                .asPreDeploy();
-        changes.add(new Change.PutSpec(service.spec(), spec));
-        changes.add(new Change.PutService(service));
-        draft.state()
-                .logins()
-                .get(planned.after().id())
-                .ifPresent(known ->
-                        changes.add(new Change.PutLogins(new ServiceLogins(service.id(), known.registries()))));
+    /** The usual name of the job that runs the service's command. */
+    static String name(String service) {
+        return name(service, SUFFIX);
     }
 
-    private static ServiceSpec spec(ServiceSpec service) {
-        return RunOnce.like(
-                service,
-                name(service.name()),
-                RunOnce.arguments(service.container().command(), service.preDeploy()),
-                new Mode.ReplicatedJob(1, 1));
+    private static String name(String service, String suffix) {
+        return service.substring(0, Math.min(service.length(), DnsName.LONGEST - suffix.length())) + suffix;
+    }
+
+    /** Present if the revision has to wait for commands. */
+    Optional<StackRevision.Rest> rest() {
+        return wanting.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StackRevision.Rest(draft.options().canary()));
+    }
+
+    /** The whole transaction of the deploy. Adds a refusal to the draft for a job that cannot be placed. */
+    List<Change> changes(Stack revised) {
+        var changes = new ArrayList<Change>();
+        Owners.services(draft.state(), draft.stackId())
+                .filter(Service::preDeploy)
+                .forEach(old -> changes.add(
+                        new Change.PutService(old.onTheWayOut(draft.context().now()))));
+        draft.changes.stream()
+                .filter(change -> wanting.isEmpty() || !(change instanceof Change.PutService))
+                .forEach(changes::add);
+        changes.add(new Change.PutStack(revised));
+        if (!wanting.isEmpty()) {
+            changes.addAll(jobs(Release.of(draft.state().with(changes), revised).orElseThrow()));
+        }
+        return changes;
+    }
+
+    private List<Change> jobs(Release release) {
+        var taken = new TreeSet<String>();
+        Owners.services(release.cluster()).forEach(service -> taken.add(service.name()));
+        Claims.reserved(release.cluster())
+                .forEach(claim -> taken.add(claim.spec().name()));
+        var dependencies = new PreDeployDependencies(release);
+        var changes = new ArrayList<Change>();
+        for (var planned : wanting) {
+            var source = planned.spec();
+            var command = RunOnce.arguments(source.container().command(), source.preDeploy());
+            var spec = RunOnce.like(source, freeName(source.name(), taken), command, new Mode.ReplicatedJob(1, 1))
+                    .withDependencies(dependencies.awaitedBy(planned.after().spec()));
+            var job = draft.newService(
+                            draft.newKey(), spec, ServiceMove.of(draft).rolling(spec))
+                    .asPreDeploy();
+            changes.add(new Change.PutSpec(job.spec(), spec));
+            changes.add(new Change.PutService(job));
+            if (!draft.options().allowPending()) {
+                PlacementCheck.ofDerived(draft, release.cluster().with(changes), job);
+            }
+            dependencies
+                    .blockedFor(planned.after().spec())
+                    .forEach(key -> warnings.add(
+                            "x-pre-deploy of %s runs before its dependency %s starts, because a service of the previous release still has that service's published port"
+                                    .formatted(
+                                            source.name(),
+                                            release.cluster().spec(key).name())));
+        }
+        return changes;
+    }
+
+    private static String freeName(String service, SortedSet<String> taken) {
+        var name = name(service);
+        for (int number = 2; !taken.add(name); number++) {
+            name = name(service, SUFFIX + "-" + number);
+        }
+        return name;
     }
 }

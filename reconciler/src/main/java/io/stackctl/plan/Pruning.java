@@ -47,7 +47,7 @@ public final class Pruning {
             if (!network.removing()
                     && revision.isPresent()
                     && !needed(state, network)
-                    && Owners.onNetwork(after, network.name()).findAny().isEmpty()) {
+                    && Users.of(after).ofNetwork(network.name()).isEmpty()) {
                 changes.add(new Change.PutNetwork(network.onTheWayOut()));
             }
         }

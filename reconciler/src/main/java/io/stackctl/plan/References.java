@@ -1,5 +1,6 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.spec.ContentVersion;
@@ -35,6 +36,26 @@ final class References {
         return spec.withContainer(container.withFiles(
                 pinned(ObjectKind.SECRET, container.secrets(), secrets),
                 pinned(ObjectKind.CONFIG, container.configs(), configs)));
+    }
+
+    /** The networks, secrets and configs that a resolved spec names and that no longer exist. */
+    static List<Subject> missing(ClusterState state, ServiceSpec spec) {
+        var missing = new ArrayList<Subject>();
+        for (var attachment : spec.networks()) {
+            if (!predefined(attachment.network())
+                    && Owners.network(state, attachment.network()).isEmpty()) {
+                missing.add(new Subject(ObjectKind.NETWORK, attachment.network()));
+            }
+        }
+        for (var kind : List.of(ObjectKind.SECRET, ObjectKind.CONFIG)) {
+            for (var file : ContentRow.references(spec, kind)) {
+                if (ContentRow.named(state, kind, file.name()).stream()
+                        .noneMatch(row -> file.version().equals(Optional.of(row.version())))) {
+                    missing.add(new Subject(kind, file.name()));
+                }
+            }
+        }
+        return missing;
     }
 
     static boolean predefined(String network) {

@@ -238,10 +238,27 @@ public sealed interface Refusal {
     record PreDeployRuns(String stack, long revision) implements Refusal {
         @Override
         public String sentence() {
-            return ("revision %d of stack \"%s\" still runs what it needs before it changes anything (x-pre-deploy); wait"
-                            + " for its end, or give it up with: stackctl abort %2$s, or stackctl rm %2$s where it was the"
-                            + " first deploy")
+            return ("revision %d of stack \"%s\" is still running its x-pre-deploy commands; wait for them, or cancel the deploy with: stackctl abort"
+                            + " %2$s (for a first deploy: stackctl rm %2$s)")
                     .formatted(revision, stack);
+        }
+    }
+
+    /** A name or port that an unfinished release will need, or needs in order to roll back. */
+    record Reserved(String what, String service, String stack, long revision) implements Refusal {
+        @Override
+        public String sentence() {
+            return "%s is reserved for service %s by revision %d of stack \"%s\" until that stack's release has finished; wait for it, or promote or abort it"
+                    .formatted(what, service, revision, stack);
+        }
+    }
+
+    /** The job that runs a pre-deploy command cannot be changed: the command would run again, or count as done. */
+    record PreDeployIsFixed(String service) implements Refusal {
+        @Override
+        public String sentence() {
+            return "service %s runs an x-pre-deploy command and cannot be changed; remove it to fail the deploy, or deploy again with another command"
+                    .formatted(service);
         }
     }
 

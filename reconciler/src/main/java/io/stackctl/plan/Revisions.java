@@ -36,7 +36,9 @@ final class Revisions {
                 .filter(revision -> revision.result() == StackRevision.Result.SETTLED)
                 .findFirst();
         var kept = new ArrayList<>(revisions);
-        for (var oldest : revisions.subList(0, revisions.size() - 1)) {
+        // A revision that waits returns to the one before it if a pre-deploy command fails.
+        int needed = Math.min(revisions.size(), revisions.getLast().waits() ? 2 : 1);
+        for (var oldest : revisions.subList(0, revisions.size() - needed)) {
             if (kept.size() > keep && !settled.equals(Optional.of(oldest))) {
                 kept.remove(oldest);
             }

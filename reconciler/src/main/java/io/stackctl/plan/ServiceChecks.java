@@ -7,7 +7,10 @@ final class ServiceChecks {
     /** Adds a refusal to the draft for each check that fails. */
     static void run(PlanDraft draft) {
         PortConflicts.check(draft);
-FixedAddressCheck.run(draft);
+        FixedAddressCheck.run(draft);
+        if (draft.refusals.isEmpty()) {
+            ReservationCheck.check(draft);
+        }
         if (draft.refusals.isEmpty() && !draft.options().allowPending()) {
             PlacementCheck.check(draft, draft.state().with(draft.changes));
         }

@@ -74,6 +74,9 @@ record ServiceMove(ClusterState state, boolean deploys, Optional<CanarySize> can
 
     /** What is changed by itself, in place, leaves a canary as it is; files and new tasks come with their own word on it. */
     private Optional<Integer> canary(Service live, ServiceSpec wanted, boolean replaces) {
+        if (wanted.mode().job()) {
+            return Optional.empty(); // A job serves no clients, and other services may wait for all of its tasks.
+        }
         return deploys || replaces ? canary.map(size -> size.slots(TaskCounts.wanted(state, wanted))) : live.canary();
     }
 }

@@ -8,6 +8,10 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.Claims;
+import io.stackctl.release.Release;
+import io.stackctl.release.ReleaseOperation;
+import io.stackctl.release.Transition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +42,7 @@ public final class ServiceOperations {
         var changes = new ArrayList<Change>();
         var reopened = new TreeSet<StackId>();
         for (var live : services) {
-            var after = after(state, live, operation, now);
+            var after = interrupts(operation) && live.preDeploy() ? live : after(state, live, operation, now);
             if (after.equals(live)) {
                 continue;
             }
@@ -55,6 +59,39 @@ public final class ServiceOperations {
         return List.copyOf(changes);
     }
 
+    /**
+     * Why the release of the services' stack does not allow the operation now; empty if it does. An operation on a whole stack leaves its pre-deploy
+     * jobs alone.
+     */
+    public static Optional<Refusal> refusal(
+            ClusterState state, List<Service> services, boolean wholeStack, Operation operation) {
+        return services.stream()
+                .findFirst()
+                .flatMap(first -> Release.of(state, first).flatMap(release -> {
+                    boolean ofJob = !wholeStack && first.preDeploy() && interrupts(operation);
+                    var asked = ofJob
+                            ? ReleaseOperation.EDIT_PRE_DEPLOY
+                            : switch (operation) {
+                                case STOP, START -> ReleaseOperation.STOP_OR_START;
+                                case PAUSE, RESUME -> ReleaseOperation.PAUSE_OR_RESUME;
+                                case PROMOTE -> ReleaseOperation.PROMOTE;
+                            };
+                    Refusal why = ofJob
+                            ? new Refusal.PreDeployIsFixed(first.name())
+                            : new Refusal.PreDeployRuns(
+                                    release.stack().name(), release.revision().number());
+                    return Optional.of(why).filter(_ -> release.on(asked) == Transition.REFUSE);
+                }));
+    }
+
+    private static boolean interrupts(Operation operation) {
+        return operation == Operation.STOP || operation == Operation.PAUSE;
+    }
+
+    static Service stopped(Service live, Instant now) {
+        return live.stopped(paused(live.progress(), "with its service, which was stopped", now), now);
+    }
+
     /** What is answered when neither a stack nor a service has that name. */
     public static String unknown(ClusterState state, String name) {
         var known = Stream.concat(
@@ -68,13 +105,10 @@ public final class ServiceOperations {
 
     private static Service after(ClusterState state, Service live, Operation operation, Instant now) {
         return switch (operation) {
-            case STOP ->
-                live.stopped()
-                        ? live
-                        : live.stopped(paused(live.progress(), "with its service, which was stopped", now), now);
+            case STOP -> live.stopped() ? live : stopped(live, now);
             case START -> live.stopped() ? live.started(resumed(state, live, now), now) : live;
             case PAUSE -> live.with(paused(live.progress(), "on request", now));
-            case RESUME -> live.stopped() ? live : live.with(resumed(state, live, now));
+            case RESUME -> live.stopped() || Claims.isFinishedJob(live) ? live : live.with(resumed(state, live, now));
             case PROMOTE ->
                 live.canary().isEmpty()
                         ? live
@@ -102,11 +136,11 @@ public final class ServiceOperations {
     }
 
     private static boolean rolls(Service service) {
-        return service.progress() instanceof Progress.Rolling;
+        return service.progress() instanceof Progress.Rolling && !service.preDeploy();
     }
 
     private static boolean isPaused(Service service) {
-        return service.progress() instanceof Progress.Paused;
+        return service.progress() instanceof Progress.Paused && !Claims.isFinishedJob(service);
     }
 
     private static Progress paused(Progress progress, String why, Instant now) {
@@ -131,12 +165,9 @@ public final class ServiceOperations {
 
     /** The stack whose current revision stands still with this service: how it ends is open again. */
     private static Optional<Stack> pausedWith(ClusterState state, Service service) {
-        return service.stack()
-                .flatMap(id -> state.stacks().get(id))
-                .filter(stack -> !stack.removing())
-                .filter(stack -> stack.current()
-                        .filter(revision -> revision.result() == StackRevision.Result.PAUSED)
-                        .filter(revision -> revision.services().containsValue(service.spec()))
-                        .isPresent());
+        return Release.of(state, service)
+                .filter(release -> release.revision().result() == StackRevision.Result.PAUSED
+                        && release.key(service.id()).isPresent())
+                .map(Release::stack);
     }
 }

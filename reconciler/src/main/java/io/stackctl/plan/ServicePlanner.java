@@ -1,30 +1,25 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /** The services of a stack: what is made, what moves to another spec version, what stays. */
 final class ServicePlanner {
     private final PlanDraft draft;
     private final References references;
     private final ServiceMove move;
-    private final TreeMap<ServiceId, SpecVersion> highest = new TreeMap<>();
 
     ServicePlanner(PlanDraft draft, References references) {
         this.draft = draft;
         this.references = references;
         this.move = ServiceMove.of(draft);
-        draft.state().specs().keys().forEach(key -> highest.put(key.service(), key.version()));
     }
 
     void plan() {
@@ -38,7 +33,9 @@ final class ServicePlanner {
 
     private void plan(ServiceSpec fromFile) {
         var wanted = references.resolved(fromFile);
-        var live = Owners.service(draft.state(), wanted.name());
+        // A deploy removes the stack's old pre-deploy jobs, which frees their names.
+        var live = Owners.service(draft.state(), wanted.name())
+                .filter(service -> !(service.preDeploy() && draft.owns(service.stack())));
         if (live.isEmpty()) {
             create(wanted);
         } else if (draft.owns(live.get().stack())) {
@@ -50,18 +47,7 @@ final class ServicePlanner {
     }
 
     void create(ServiceSpec spec) {
-        var service = new Service(
-                new ServiceId(draft.context().ids().next()),
-                draft.owner(),
-                spec.name(),
-                SpecVersion.FIRST,
-                Optional.empty(),
-                move.rolling(spec),
-                spec.ports(),
-                draft.context().now(),
-                draft.context().now(),
-                false);
-        put(new PlannedService(Optional.empty(), Optional.empty(), service, spec));
+        draft.put(PlannedService.created(draft.newService(draft.newKey(), spec, move.rolling(spec)), spec));
         draft.steps.add(new PlanStep.Create(
                 new Subject(ObjectKind.SERVICE, spec.name()), TaskCounts.wanted(draft.state(), spec)));
     }
@@ -81,19 +67,20 @@ final class ServicePlanner {
         if (!Images.same(running, wanted)) {
             change(live, running, wanted);
         } else if (move.starts(live)) {
-            put(new PlannedService(Optional.of(live), Optional.of(running), move.started(live, wanted), wanted));
+            draft.put(PlannedService.changed(draft.state(), live, move.started(live, wanted), wanted));
             draft.steps.add(Starts.step(draft.state(), live, running, wanted));
         } else if (move.resumes(live, wanted)) {
-            put(new PlannedService(Optional.of(live), Optional.of(running), move.resumed(live, wanted), wanted));
+            draft.put(PlannedService.changed(draft.state(), live, move.resumed(live, wanted), wanted));
             draft.steps.add(new PlanStep.Change(Subject.of(live), List.of(), new Effect.Resumed()));
         } else {
-            keep(live, running, PlanStep.Keep.Reason.UNCHANGED);
+            draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         }
     }
 
     private void change(Service live, ServiceSpec running, ServiceSpec wanted) {
-        var moved = move.moved(live, running, wanted, nextVersion(live));
-        put(new PlannedService(Optional.of(live), Optional.of(running), moved, wanted));
+        var base = draft.hasFiles() ? live : withScaledPrevious(live, running, wanted);
+        var moved = move.moved(base, running, wanted, draft.nextVersion(live));
+        draft.put(PlannedService.changed(draft.state(), live, moved, wanted));
         draft.steps.add(
                 move.starts(live)
                         ? Starts.step(draft.state(), live, running, wanted)
@@ -103,13 +90,17 @@ final class ServicePlanner {
                                 Effects.of(draft.state(), live, running, wanted)));
     }
 
-    /** One more than any version of the service that is still known anywhere. */
-    private SpecVersion nextVersion(Service live) {
-        var top = highest.getOrDefault(live.id(), live.version());
-        for (var task : draft.state().tasks().of(live.id())) {
-            top = task.version().compareTo(top) > 0 ? task.version() : top;
+    /** Scaling during an update also scales the spec that the service would roll back to, so that a failed update keeps the replica count. */
+    private Service withScaledPrevious(Service live, ServiceSpec running, ServiceSpec wanted) {
+        boolean updating = live.progress() instanceof Progress.Rolling || live.progress() instanceof Progress.Paused;
+        var previous = live.previous().flatMap(version -> draft.state().specs().get(new SpecKey(live.id(), version)));
+        if (!updating || previous.isEmpty() || !Scaling.only(running, wanted) || Scaling.only(previous.get(), wanted)) {
+            return live;
         }
-        return (top.compareTo(live.version()) > 0 ? top : live.version()).next();
+        var version = draft.nextVersion(live);
+        draft.changes.add(new Change.PutSpec(
+                new SpecKey(live.id(), version), previous.get().withMode(wanted.mode())));
+        return live.withPrevious(version);
     }
 
     /** A number that the cluster chose stays with its target port. */
@@ -134,22 +125,6 @@ final class ServicePlanner {
         return wanted;
     }
 
-    private void put(PlannedService planned) {
-        var service = planned.after();
-        if (planned.moves()) {
-            draft.changes.add(new Change.PutSpec(service.spec(), planned.spec()));
-        }
-        draft.changes.add(new Change.PutService(service));
-        draft.planned.add(planned);
-        draft.services.put(draft.shortName(service.name()), service.spec());
-    }
-
-    private void keep(Service live, ServiceSpec running, PlanStep.Keep.Reason reason) {
-        draft.planned.add(new PlannedService(Optional.of(live), Optional.of(running), live, running));
-        draft.services.put(draft.shortName(live.name()), new SpecKey(live.id(), live.version()));
-        draft.steps.add(new PlanStep.Keep(Subject.of(live), reason));
-    }
-
     private void leftFile(Service live) {
         if (draft.options().prune()) {
             int tasks = (int) draft.state()
@@ -160,7 +135,7 @@ final class ServicePlanner {
                     .count();
             draft.steps.add(new PlanStep.Remove(Subject.of(live), tasks, PlanStep.Remove.Reason.PRUNED));
         } else {
-            keep(live, draft.state().spec(live), PlanStep.Keep.Reason.LEFT_FILE);
+            draft.keep(live, PlanStep.Keep.Reason.LEFT_FILE);
         }
     }
 }

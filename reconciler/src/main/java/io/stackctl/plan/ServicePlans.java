@@ -8,8 +8,10 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.StackId;
+import io.stackctl.release.Release;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,8 +70,34 @@ public final class ServicePlans {
         var references = references(draft);
         var wanted = IngressNetwork.joined(draft, references.resolved(spec));
         var running = state.spec(live);
+        var edit = ManualEdit.update(state, live, wanted, "update");
+        edit.refusal().ifPresent(draft.refusals::add);
         new ServicePlanner(draft, references).compare(live, running, Images.withKnownPlatforms(wanted, running));
-        return checked(draft);
+        return withRelease(checked(draft), edit, context);
+    }
+
+    /** The warning for a change that joins an unfinished release; empty for any other change. */
+    public static Optional<String> warning(ClusterState before, Outcome.Accepted accepted) {
+        return Release.of(before, accepted.service())
+                .filter(release -> release.fallback().isPresent())
+                .filter(release -> accepted.changes().stream()
+                        .anyMatch(change -> change instanceof Change.PutStack(var stack)
+                                && stack.revisions().getLast().number()
+                                        > release.revision().number()))
+                .map(release ->
+                        "revision %d of stack \"%s\" has not finished; this change joins it as revision %d, and is rolled back with it if it fails or is aborted"
+                                .formatted(
+                                        release.revision().number(),
+                                        release.stack().name(),
+                                        release.revision().number() + 1));
+    }
+
+    private static Outcome withRelease(Outcome outcome, ManualEdit edit, PlanContext context) {
+        return switch (outcome) {
+            case Outcome.Refused refused -> refused;
+            case Outcome.Accepted(var service, var steps, var changes) ->
+                new Outcome.Accepted(service, steps, edit.changes(changes, service, context));
+        };
     }
 
     /** The same for a service that was stopped, and is to run with that spec. */
@@ -100,18 +128,41 @@ public final class ServicePlans {
         if (before.isEmpty()) {
             return refused(new Refusal.NoPreviousSpec(live.name()));
         }
+        var key = new SpecKey(live.id(), before.get());
+        var edit = ManualEdit.update(state, live, state.spec(key), "rollback");
+        if (edit.refusal().isPresent()) {
+            return refused(edit.refusal().get());
+        }
+        return withRelease(
+                back(state, live, key, "rolled back" + Progress.RolledBack.ON_REQUEST, context), edit, context);
+    }
+
+    /** Why a failed update cannot roll back to the service's previous spec; empty if it can. */
+    public static List<Refusal> againstRollback(ClusterState state, Service live, Instant now) {
+        var context = new PlanContext(now, () -> "unused", "", "", Optional.empty());
+        var previous = new SpecKey(live.id(), live.previous().orElseThrow());
         var running = state.spec(live);
-        var spec = state.spec(new SpecKey(live.id(), before.get()));
-        var rolling = new Progress.Rolling(
-                Progress.Direction.BACK,
-                context.now(),
-                new Birth(state.revision().next(), 0),
-                TaskCounts.wanted(state, spec),
-                Optional.of("rolled back" + Progress.RolledBack.ON_REQUEST));
-        var back = live.back(before.get(), rolling, context.now()).withPorts(ServicePlanner.ports(live, running, spec));
-        var step = new PlanStep.Change(
-                Subject.of(live), SpecDiff.between(running, spec).fields(), Effects.of(state, live, running, spec));
-        return new Outcome.Accepted(back, List.of(step), List.of(new Change.PutService(back)));
+        if (!running.mode().equals(state.spec(previous).mode()) && Scaling.only(running, state.spec(previous))) {
+            // The same tasks would fail again, and the replica count would be lost.
+            return List.of(new Refusal.NoPreviousSpec(live.name()));
+        }
+        return back(state, live, previous, "", context) instanceof Outcome.Refused(var reasons) ? reasons : List.of();
+    }
+
+    /** As in Docker, tasks of a single service that cannot be placed wait. */
+    private static Outcome back(ClusterState state, Service live, SpecKey key, String why, PlanContext context) {
+        var spec = state.spec(key);
+        var draft = draft(state, spec, live.stack(), true, context);
+        new RevisionPlanner(draft, new Birth(state.revision().next(), 0)).rollBack(live, key, spec, why, false);
+        References.missing(state, spec)
+                .forEach(subject -> draft.refusals.add(new Refusal.Unknown(subject, Optional.empty())));
+        return checked(draft);
+    }
+
+    /** As {@link #remove(Service, PlanContext)}, with what the removal means for an unfinished release of the service's stack. */
+    public static List<Change> remove(ClusterState state, Service live, PlanContext context) {
+        var removal = remove(live, context);
+        return ManualEdit.removal(state, live).changes(removal.changes(), removal.service(), context);
     }
 
     /** It goes with the last of its tasks; its name is free at once. */

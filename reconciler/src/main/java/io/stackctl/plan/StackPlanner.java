@@ -1,14 +1,22 @@
 package io.stackctl.plan;
 
-import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.Release;
+import io.stackctl.release.ReleaseOperation;
+import io.stackctl.release.Transition;
+import io.stackctl.spec.Mode;
 import io.stackctl.spec.StackSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Compares the files of a stack with the live objects. Equal: an empty plan, no revision. Otherwise one transaction with
@@ -20,20 +28,41 @@ public final class StackPlanner {
     /** {@code spec}: with the versions of all contents and with images as the registry resolved them. */
     public static Planned plan(
             ClusterState state, StackSpec spec, DeployOptions options, Contents contents, PlanContext context) {
-        var draft = new PlanDraft(state, spec, options, contents, context);
-        var waiting = draft.revision().filter(StackRevision::waits);
-        if (waiting.isPresent()) {
-            return new Planned.Refused(
-                    List.of(new Refusal.PreDeployRuns(spec.name(), waiting.get().number())));
+        return plan(new PlanDraft(state, spec, options, contents, context), false);
+    }
+
+    /**
+     * As {@link #plan}, for a deploy that is carried out. If manual changes already brought the services to what the file says, no service changes,
+     * but a revision records the file: otherwise a later rollback would skip it.
+     */
+    public static Planned deploy(
+            ClusterState state, StackSpec spec, DeployOptions options, Contents contents, PlanContext context) {
+        return plan(new PlanDraft(state, spec, options, contents, context), true);
+    }
+
+    /** Why the stack cannot be deployed now; empty if it can. */
+    public static Optional<Refusal> busy(ClusterState state, String stack) {
+        return Owners.stack(state, stack)
+                .flatMap(found -> Release.of(state, found))
+                .filter(release -> release.on(ReleaseOperation.DEPLOY) == Transition.REFUSE)
+                .map(release ->
+                        new Refusal.PreDeployRuns(stack, release.revision().number()));
+    }
+
+    private static Planned plan(PlanDraft draft, boolean recordsDrift) {
+        var busy = busy(draft.state(), draft.spec().name());
+        if (busy.isPresent()) {
+            return new Planned.Refused(List.of(busy.get()));
         }
         NetworkPlanner.plan(draft);
         var references = new References(draft, ContentPlanner.secrets(draft), ContentPlanner.configs(draft));
         new ServicePlanner(draft, references).plan();
-        PreDeploys.check(draft);
         ServiceChecks.run(draft);
-        return draft.refusals.isEmpty()
-                ? reviewed(accepted(draft, state.with(draft.changes)), options)
-                : new Planned.Refused(draft.refusals);
+        if (!draft.refusals.isEmpty()) {
+            return new Planned.Refused(draft.refusals);
+        }
+        var plan = accepted(draft, draft.state().with(draft.changes), recordsDrift);
+        return draft.refusals.isEmpty() ? reviewed(plan, draft.options()) : new Planned.Refused(draft.refusals);
     }
 
     private static Planned reviewed(StackPlan plan, DeployOptions options) {
@@ -43,11 +72,10 @@ public final class StackPlanner {
                 : new Planned.Refused(List.of(new Refusal.StalePlan(plan.stack(), reviewed.get(), plan.id())));
     }
 
-    private static StackPlan accepted(PlanDraft draft, ClusterState after) {
+    private static StackPlan accepted(PlanDraft draft, ClusterState after, boolean recordsDrift) {
         draft.steps.sort(Comparator.comparing(PlanStep::subject));
         long from = draft.revision().map(StackRevision::number).orElse(0L);
-        boolean nothing = draft.stack().isPresent() && draft.steps.stream().allMatch(PlanStep.Keep.class::isInstance);
-        if (nothing) {
+        if (changesNothing(draft, recordsDrift)) {
             return new StackPlan(
                     draft.spec().name(),
                     PlanId.of(draft),
@@ -59,8 +87,8 @@ public final class StackPlanner {
                     lastingWarnings(draft, after),
                     List.of());
         }
-        var changes = new ArrayList<>(PreDeploys.changes(draft));
-        changes.add(new Change.PutStack(stack(draft, from + 1)));
+        var preDeploys = new PreDeploys(draft);
+        var changes = preDeploys.changes(stack(draft, revision(draft, from + 1, preDeploys.rest())));
         return new StackPlan(
                 draft.spec().name(),
                 PlanId.of(draft),
@@ -69,8 +97,38 @@ public final class StackPlanner {
                 Previews.steps(draft, after),
                 Drifts.of(draft),
                 Previews.placement(draft, after),
-                warnings(draft, after),
+                Stream.concat(warnings(draft, after).stream(), preDeploys.warnings.stream())
+                        .toList(),
                 changes);
+    }
+
+    /** Services that all stay as they are still need a new revision if the current one failed, or would prune one of them. */
+    private static boolean changesNothing(PlanDraft draft, boolean recordsDrift) {
+        if (draft.stack().isEmpty() || !draft.steps.stream().allMatch(PlanStep.Keep.class::isInstance)) {
+            return false;
+        }
+        return draft.revision()
+                .map(current -> {
+                    var named = new TreeMap<ServiceId, SpecKey>();
+                    current.services().values().forEach(key -> named.put(key.service(), key));
+                    return current.result() != StackRevision.Result.FAILED
+                            && draft.services.values().stream().allMatch(key -> named.containsKey(key.service()))
+                            && !(recordsDrift
+                                    && draft.planned.stream()
+                                            .anyMatch(planned -> inFile(draft, planned)
+                                                    && !Images.same(
+                                                            draft.state()
+                                                                    .spec(Objects.requireNonNull(
+                                                                            named.get(planned.after()
+                                                                                    .id()))),
+                                                            planned.spec())));
+                })
+                .orElse(true);
+    }
+
+    private static boolean inFile(PlanDraft draft, PlannedService planned) {
+        return draft.spec().services().stream()
+                .anyMatch(spec -> spec.name().equals(planned.spec().name()));
     }
 
     private static List<String> warnings(PlanDraft draft, ClusterState after) {
@@ -84,19 +142,25 @@ public final class StackPlanner {
     private static List<String> lastingWarnings(PlanDraft draft, ClusterState after) {
         var warnings = new ArrayList<>(NetworkPlanner.lastingWarnings(draft));
         warnings.addAll(VolumeWarnings.of(draft, after));
+        for (var spec : draft.spec().services()) {
+            if (spec.schedule().isPresent() && spec.mode() instanceof Mode.ReplicatedJob job && job.completions() > 1) {
+                warnings.add("service %s: each run of x-schedule has one task; replicas: %d has no effect"
+                        .formatted(spec.name(), job.completions()));
+            }
+        }
         return warnings;
     }
 
     /** The stack with the new revision; one that was still rolling is superseded by it. */
-    private static Stack stack(PlanDraft draft, long number) {
+    private static Stack stack(PlanDraft draft, StackRevision revision) {
         var revisions = Revisions.with(
                 draft.stack().map(Stack::revisions).orElse(List.of()),
-                revision(draft, number),
+                revision,
                 draft.options().keep());
         return new Stack(draft.stackId(), draft.spec().name(), revisions, false);
     }
 
-    private static StackRevision revision(PlanDraft draft, long number) {
+    private static StackRevision revision(PlanDraft draft, long number, Optional<StackRevision.Rest> rest) {
         var context = draft.context();
         return new StackRevision(
                 number,
@@ -111,6 +175,6 @@ public final class StackPlanner {
                 draft.configs,
                 StackRevision.Result.ROLLING,
                 draft.options().onFailure(),
-                PreDeploys.rest(draft));
+                rest);
     }
 }

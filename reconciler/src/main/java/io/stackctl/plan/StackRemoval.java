@@ -6,6 +6,7 @@ import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
+import io.stackctl.release.Claims;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,9 +61,36 @@ public final class StackRemoval {
         return new StackRemoval(state, stack.get()).plan(now);
     }
 
+    /** Whether the stack has a service, a running pre-deploy job or a run. Without any, its revisions do not keep its other objects. */
+    static boolean hasMembers(ClusterState state, Stack stack) {
+        return Owners.members(state, stack).anyMatch(service -> !Claims.isFinishedJob(service));
+    }
+
+    /**
+     * The removal of one object, followed by that of its stack if the stack has nothing else. Docker's CLI removes a stack object by object, and has
+     * no call for the stack itself.
+     */
+    static List<Change> withEmptyStack(ClusterState state, Optional<StackId> owner, Change removal) {
+        var after = state.with(removal);
+        var changes = new ArrayList<>(List.of(removal));
+        owner.flatMap(after.stacks()::get)
+                .filter(stack -> !stack.removing() && !hasMembers(after, stack))
+                .filter(_ -> Owners.networks(after)
+                        .noneMatch(network -> network.stack().equals(owner)))
+                .filter(stack -> stack.current().stream()
+                        .noneMatch(revision -> revision.secrets().stream().anyMatch(after.secrets()::contains)
+                                || revision.configs().stream().anyMatch(after.configs()::contains)))
+                .ifPresent(stack -> {
+                    if (plan(after, stack.name(), after.at()) instanceof Outcome.Removing(var _, var rest)) {
+                        changes.addAll(rest);
+                    }
+                });
+        return changes;
+    }
+
     private Outcome plan(Instant now) {
         changes.add(new Change.PutStack(stack.onTheWayOut()));
-        Owners.services(state, stack.id()).forEach(service -> remove(service, now));
+        Owners.members(state, stack).forEach(service -> remove(service, now));
         Owners.networks(state).filter(network -> ours(network.stack())).forEach(this::remove);
         removeContents(ObjectKind.SECRET);
         removeContents(ObjectKind.CONFIG);
@@ -81,7 +109,7 @@ public final class StackRemoval {
 
     private void remove(Network network) {
         var subject = Subject.of(network);
-        refuseIfUsed(subject, Owners.onNetwork(state, network.name()).toList());
+        refuseIfUsed(subject, others().ofNetwork(network.name()));
         step(subject, 0);
         changes.add(new Change.PutNetwork(network.onTheWayOut()));
     }
@@ -91,16 +119,17 @@ public final class StackRemoval {
         ContentRow.live(state, kind).filter(row -> ours(row.stack())).forEach(row -> names.add(row.name()));
         for (var name : names) {
             var subject = new Subject(kind, name);
-            refuseIfUsed(subject, ContentPlans.users(state, kind, name, Optional.empty()));
+            refuseIfUsed(subject, others().ofContent(kind, name, Optional.empty()));
             step(subject, 0);
         }
     }
 
-    private void refuseIfUsed(Subject subject, List<Service> users) {
-        var others = users.stream()
-                .filter(service -> !ours(service.stack()))
-                .map(Service::name)
-                .toList();
+    private Users others() {
+        return Users.of(state)
+                .except(service -> ours(service.stack()) || Owners.isRunOf(state, service, stack), stack.id());
+    }
+
+    private void refuseIfUsed(Subject subject, List<String> others) {
         if (!others.isEmpty()) {
             refusals.add(new Refusal.InUse(subject, others));
         }

@@ -68,7 +68,7 @@ public final class StepwiseDeploy {
             return changes;
         }
         var deploy = new StepwiseDeploy(before, changes, stack.get(), context);
-        if (Owners.services(deploy.after, stack.get().id()).findAny().isEmpty()
+        if (deploy.hasNoListedService()
                 && StackRemoval.plan(deploy.after, name, context.now())
                         instanceof StackRemoval.Outcome.Removing(var _, var rest)) {
             deploy.changes.addAll(rest);
@@ -76,6 +76,13 @@ public final class StepwiseDeploy {
             deploy.revise();
         }
         return deploy.changes;
+    }
+
+    /** Docker's CLI finds services by their label, which pre-deploy jobs stored by b0a0f09 do not have. */
+    private boolean hasNoListedService() {
+        return Owners.members(after, stack)
+                .allMatch(service ->
+                        service.preDeploy() && !names(after.spec(service).labels()));
     }
 
     private static boolean isStepwise(StackRevision revision) {
@@ -104,7 +111,8 @@ public final class StepwiseDeploy {
         for (var service : after.services()) {
             if (service.stack().isEmpty()
                     && !service.removing()
-                    && names(after.spec(service).labels())) {
+                    && names(after.spec(service).labels())
+                    && !Owners.isRunOf(after, service, stack)) {
                 changes.add(new Change.PutService(service.ownedBy(stack.id())));
             }
         }
@@ -141,7 +149,7 @@ public final class StepwiseDeploy {
         var owner = Optional.of(stack.id());
         var running = new TreeMap<String, SpecKey>();
         Owners.services(after, stack.id())
-                .filter(service -> services.contains(service.id()))
+                .filter(service -> services.contains(service.id()) && !service.preDeploy())
                 .forEach(service -> running.put(shortName(service), service.spec()));
         var revision = revision(
                 running,
@@ -155,8 +163,7 @@ public final class StepwiseDeploy {
     }
 
     private String shortName(Service service) {
-        var prefix = stack.name() + "_";
-        return service.name().startsWith(prefix) ? service.name().substring(prefix.length()) : service.name();
+        return Owners.shortName(stack.name(), service.name());
     }
 
     private StackRevision revision(

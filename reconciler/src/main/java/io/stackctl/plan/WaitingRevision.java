@@ -3,81 +3,126 @@ package io.stackctl.plan;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.Release;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A revision whose services are as before, since something had to run first. */
+/** Plans the second half of a deploy with pre-deploy commands: the services move to the revision that waited. */
 public final class WaitingRevision {
+    private final Release release;
     private final ClusterState state;
-    private final Stack stack;
-    private final Instant now;
+    private final RevisionPlanner planner;
     private final ServiceMove move;
 
-    private WaitingRevision(ClusterState state, Stack stack, StackRevision.Rest rest, Instant now, Birth born) {
-        this.state = state;
-        this.stack = stack;
-        this.now = now;
-        this.move = new ServiceMove(state, true, rest.canary(), now, born);
+    private WaitingRevision(Release release, boolean whole, Instant now, Birth born) {
+        this.release = release;
+        this.state = release.cluster();
+        // Every service has its id from the first half. Placement was checked then, and no client is left to refuse it
+        // to.
+        Ids none = () -> {
+            throw new IllegalStateException("a waiting revision creates no ids");
+        };
+        var context = new PlanContext(now, none, "", "", Optional.empty());
+        this.planner = new RevisionPlanner(
+                PlanDraft.ofRevision(state, release.stack(), new DeployOptions(whole, true), context), born);
+        this.move = new ServiceMove(
+                state,
+                true,
+                release.revision().rest().flatMap(StackRevision.Rest::canary).filter(_ -> whole),
+                now,
+                born);
     }
 
-    /** The changes that bring all of it; none when the stack's current revision does not wait. */
+    /** The changes of {@link #plan}; none when it is refused, or when the stack's current revision does not wait. */
     public static List<Change> released(ClusterState state, Stack stack, Instant now, Birth born) {
-        var revision = stack.current().filter(StackRevision::waits);
-        return revision.flatMap(StackRevision::rest)
-                .map(rest -> new WaitingRevision(state, stack, rest, now, born).changes(revision.get()))
+        return Release.of(state, stack)
+                .filter(release -> release.revision().waits())
+                .map(release -> plan(release, now, born) instanceof Planned.Accepted(var plan)
+                        ? plan.changes()
+                        : List.<Change>of())
                 .orElse(List.of());
     }
 
-    private List<Change> changes(StackRevision revision) {
-        var changes = new ArrayList<Change>();
-        revision.services()
-                .values()
-                .forEach(key -> service(key).map(Change.PutService::new).ifPresent(changes::add));
-        changes.add(new Change.PutStack(Revisions.replaced(stack, revision.withRest(Optional.empty()))));
-        return changes;
+    /** Moves every service, after the commands have succeeded. */
+    public static Planned plan(Release release, Instant now, Birth born) {
+        var waiting = new WaitingRevision(release, true, now, born);
+        release.revision().services().values().forEach(waiting::apply);
+        waiting.planner.draft.changes.add(new Change.PutStack(
+                Revisions.replaced(release.stack(), release.revision().withRest(Optional.empty()))));
+        return waiting.checked();
     }
 
-    /** As it becomes; empty when it stays, or was removed by hand meanwhile. */
-    private Optional<Service> service(SpecKey key) {
-        var wanted = state.spec(key);
-        var known = state.services().get(key.service());
-        if (known.isEmpty()) {
-            boolean isNew = key.version().equals(SpecVersion.FIRST)
-                    && Owners.service(state, wanted.name()).isEmpty();
-            return isNew ? Optional.of(made(key)) : Optional.empty();
+    /** Starts the {@link PreDeployDependencies} that are due; the plan is empty when none is. */
+    public static Planned dependencies(Release release, Instant now, Birth born) {
+        var waiting = new WaitingRevision(release, false, now, born);
+        for (var key : new PreDeployDependencies(release).due()) {
+            if (PreDeployDependencies.isNew(release, key)) {
+                waiting.apply(key);
+            } else {
+                release.service(key.service()).ifPresent(waiting::startOrResume);
+            }
         }
-        var live = known.get();
-        if (live.removing()) {
-            return Optional.empty();
-        }
-        if (!live.version().equals(key.version())) {
-            return Optional.of(move.moved(live, state.spec(live), wanted, key.version()));
-        }
-        if (move.starts(live)) {
-            return Optional.of(move.started(live, wanted));
-        }
-        return move.resumes(live, wanted) ? Optional.of(move.resumed(live, wanted)) : Optional.empty();
+        return waiting.planner.draft.changes.isEmpty() ? waiting.plan() : waiting.checked();
     }
 
-    private Service made(SpecKey key) {
+    /** A deploy starts what was stopped before it, but does not undo a later {@code stop}. */
+    static boolean stoppedSince(Service live, Instant deploy) {
+        return live.stopped() && live.updatedAt().isAfter(deploy);
+    }
+
+    private Planned checked() {
+        var refusals = planner.check(release.revision().number());
+        return refusals.isEmpty() ? plan() : new Planned.Refused(refusals);
+    }
+
+    private Planned plan() {
+        return planner.plan(release.revision().number(), release.revision().number());
+    }
+
+    private void apply(SpecKey key) {
         var spec = state.spec(key);
-        return new Service(
-                key.service(),
-                Optional.of(stack.id()),
-                spec.name(),
-                key.version(),
-                Optional.empty(),
-                move.rolling(spec),
-                spec.ports(),
-                now,
-                now,
-                false);
+        var found = release.service(key.service());
+        if (found.isEmpty()) {
+            if (key.version().equals(SpecVersion.FIRST)
+                    && PreDeployDependencies.isNew(release, key)
+                    && !state.services().contains(key.service())) {
+                planner.draft.put(
+                        PlannedService.created(planner.draft.newService(key, spec, move.rolling(spec)), spec));
+            }
+            return;
+        }
+        var live = found.get();
+        var running = state.spec(live);
+        // A version above the revision's was created after the deploy, and only scaling is accepted then.
+        boolean scaled = live.version().compareTo(key.version()) > 0;
+        var wanted = scaled ? spec.withMode(running.mode()) : spec;
+        if (!release.changes(live.id()) || live.spec().equals(key) || (scaled && wanted.equals(running))) {
+            startOrResume(live);
+            return;
+        }
+        var moved = move.moved(live, running, wanted, scaled ? planner.draft.nextVersion(live) : key.version());
+        planner.draft.put(PlannedService.changed(
+                state, live, staysStopped(live) ? ServiceOperations.stopped(moved, move.now()) : moved, wanted));
+    }
+
+    private void startOrResume(Service live) {
+        var spec = state.spec(live);
+        if (staysStopped(live) || !(move.starts(live) || move.resumes(live, spec))) {
+            planner.draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
+        } else {
+            planner.draft.put(PlannedService.changed(
+                    state, live, move.starts(live) ? move.started(live, spec) : move.resumed(live, spec), spec));
+        }
+    }
+
+    private boolean staysStopped(Service live) {
+        return stoppedSince(live, release.revision().at());
     }
 }

@@ -10,7 +10,7 @@ final class Canary {
 
     /** How many more slots may get the service's spec. */
     static int room(Draft draft, Service service) {
-        if (service.canary().isEmpty()) {
+        if (!applies(draft, service)) {
             return Integer.MAX_VALUE;
         }
         int taken = 0;
@@ -22,10 +22,15 @@ final class Canary {
 
     /** Whether a slot that is filled when no room is left can have the spec before. */
     static boolean holds(Draft draft, Service service) {
-        return service.canary().isPresent()
+        return applies(draft, service)
                 && service.previous()
                         .filter(version -> draft.state().specs().contains(new SpecKey(service.id(), version)))
                         .isPresent();
+    }
+
+    /** Stored state may have a canary on a job, whose tasks cannot run two versions side by side. */
+    private static boolean applies(Draft draft, Service service) {
+        return service.canary().isPresent() && !draft.spec(service).mode().job();
     }
 
     private static boolean has(Draft draft, Service service, Place place) {

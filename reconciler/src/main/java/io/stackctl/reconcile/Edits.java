@@ -15,12 +15,13 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** What a draft has written so far, by key. The reconciler makes neither nodes, specs, contents nor answers. */
+/** What a draft has written so far, by key. The reconciler creates no nodes, contents or answers. */
 final class Edits {
     private final Touched<StackId, Stack> stacks = new Touched<>(Change.PutStack::new, Change.RemoveStack::new);
     private final Touched<ServiceId, Service> services =
@@ -29,7 +30,7 @@ final class Edits {
             new Touched<>(Change.PutNetwork::new, Change.RemoveNetwork::new);
     private final Touched<TaskKey, Task> tasks = new Touched<>(Change.PutTask::new, Change.RemoveTask::new);
     private final TreeSet<ServiceId> withTasks = new TreeSet<>();
-    private final TreeSet<SpecKey> specs = new TreeSet<>();
+    private final Touched<SpecKey, ServiceSpec> specs = new Touched<>(Change.PutSpec::new, Change.RemoveSpec::new);
     private final TreeSet<SecretId> secrets = new TreeSet<>();
     private final TreeSet<ConfigId> configs = new TreeSet<>();
     private final Touched<ServiceId, ServiceLogins> logins =
@@ -67,6 +68,7 @@ final class Edits {
             case Change.RemoveNetwork(var id) -> networks.add(id);
             case Change.PutTask(var task) -> touch(task.key());
             case Change.RemoveTask(var key) -> touch(key);
+            case Change.PutSpec(var key, var _) -> specs.add(key);
             case Change.RemoveSpec(var key) -> specs.add(key);
             case Change.RemoveSecret(var id) -> secrets.add(id);
             case Change.RemoveConfig(var id) -> configs.add(id);
@@ -76,7 +78,6 @@ final class Edits {
             case Change.PutTrust _,
                     Change.PutNode _,
                     Change.RemoveNode _,
-                    Change.PutSpec _,
                     Change.PutSecret _,
                     Change.PutConfig _,
                     Change.PutAnswer _,
@@ -99,7 +100,7 @@ final class Edits {
         services.collect(before.services(), after.services(), changes);
         networks.collect(before.networks(), after.networks(), changes);
         tasks.collect(before.tasks()::get, after.tasks()::get, changes);
-        specs.forEach(key -> changes.add(new Change.RemoveSpec(key)));
+        specs.collect(before.specs(), after.specs(), changes);
         secrets.forEach(id -> changes.add(new Change.RemoveSecret(id)));
         configs.forEach(id -> changes.add(new Change.RemoveConfig(id)));
         logins.collect(before.logins(), after.logins(), changes);

@@ -3,6 +3,7 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Service;
+import io.stackctl.release.Claims;
 import io.stackctl.spec.PortSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +81,7 @@ final class Ports {
                 note(draft.spec(service).ports(), taken);
             }
         }
+        Claims.reserved(draft.state()).forEach(claim -> note(claim.spec().ports(), taken));
         return taken;
     }
 

@@ -29,6 +29,9 @@ final class Reaper implements Stage {
             Leftovers.answers(draft);
             StackResults.run(draft);
         }
+        if (draft.sweeps() || !draft.state().stacks().equals(draft.before().stacks())) {
+            StackResults.undoFailed(draft);
+        }
     }
 
     private static void remove(Draft draft, Service service) {

@@ -2,38 +2,30 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
-import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.plan.Planned;
 import io.stackctl.plan.Pruning;
+import io.stackctl.plan.ReleaseUndo;
+import io.stackctl.release.Release;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/**
- * Notes on a stack's current revision how its rollout ended, once none of its services rolls any more; and takes away
- * what a revision that settled has left behind.
- */
+/** Makes the transitions of a release that need no operator, and prunes what a settled release left behind. */
 final class StackResults {
     private StackResults() {}
 
-    /** Looks at the services as they were before this tick: the sweep that it is part of follows changes, not the tick. */
+    /** Looks at the services as they were before this tick, because the sweep that calls it follows changes of the state. */
     static void run(Draft draft) {
         for (var stack : draft.before().stacks()) {
-            if (!draft.reconciles(stack.id())) {
-    continue;
-}
-var current = stack.current();
-            if (current.isEmpty() || stack.removing()) {
-                continue;
-            }
-            if (current.get().waits()) {
-                PreDeployProgress.run(draft, stack, current.get());
-                continue;
-            }
-            switch (current.get().result()) {
-                case ROLLING ->
-                    result(draft, stack, current.get()).ifPresent(result -> note(draft, stack, current.get(), result));
-                case FAILED -> StackRollbackProgress.of(stack).ifPresent(rollback -> draft.put(rollback.finish(draft)));
-                case SETTLED, PAUSED, SUPERSEDED -> {}
+            // A release that failed in this very tick is decided already.
+            if (draft.reconciles(stack.id())
+                    && draft.state().stacks().get(stack.id()).equals(Optional.of(stack))) {
+                Release.of(draft.before(), stack)
+                        .filter(Release::undecided)
+                        .ifPresent(release -> advance(draft, release));
             }
         }
         var leftovers = Pruning.removals(draft.withoutSkippedStacks(), draft.now());
@@ -42,46 +34,112 @@ var current = stack.current();
         }
     }
 
-    /** Empty as long as a service rolls. */
-    private static Optional<StackRevision.Result> result(Draft draft, Stack stack, StackRevision revision) {
-        boolean paused = false;
-        boolean failed = false;
-        for (var key : revision.services().values()) {
-            var service = draft.before().services().get(key.service());
-            if (service.isEmpty()) {
-                continue;
-            }
-            switch (service.get().progress()) {
-                case Progress.Rolling _ -> {
-                    return Optional.empty();
-                }
-                case Progress.Paused _ -> paused = true;
-                // Back on what this revision wants is where it shall be; back on another one is a failure, unless the
-                // user sent it there: where the stack has a revision to go back to, the stack goes, not a service.
-                case Progress.RolledBack _ ->
-                    failed |= !service.get().spec().equals(key)
-                            && StackRollbackProgress.of(stack).isEmpty();
-                case Progress.Settled _ -> {}
-            }
+    /** Undoes failed releases, in the transaction that found the failure where it has room: no request can come between. */
+    static void undoFailed(Draft draft) {
+        for (var stack : draft.state().stacks()) {
+            Release.of(draft.state(), stack)
+                    .filter(release -> release.revision().result() == StackRevision.Result.FAILED
+                            && release.fallback().isPresent())
+                    .filter(_ -> draft.reconciles(stack.id()))
+                    .ifPresent(release -> undo(draft, release));
         }
-        if (paused) {
-            return Optional.of(StackRevision.Result.PAUSED);
-        }
-        return Optional.of(failed ? StackRevision.Result.FAILED : StackRevision.Result.SETTLED);
     }
 
-    /** Unless a service of it failed in this very tick. */
-    private static void note(Draft draft, Stack before, StackRevision revision, StackRevision.Result result) {
-        draft.state()
-                .stacks()
-                .get(before.id())
-                .filter(stack -> stack.current().equals(Optional.of(revision)))
-                .ifPresent(stack -> draft.put(new Change.PutStack(noted(stack, result))));
+    /** The changes that fail the release, because too many tasks of the service failed. */
+    static List<Change> failed(Draft draft, Release release, Service service, String why) {
+        return List.of(
+                new Change.PutService(service.with(new Progress.Paused(Progress.Direction.FORWARD, why, draft.now()))),
+                replaced(release, release.revision().with(StackRevision.Result.FAILED)));
     }
 
-    private static Stack noted(Stack stack, StackRevision.Result result) {
-        var revisions = new ArrayList<>(stack.revisions());
-        revisions.set(revisions.size() - 1, revisions.getLast().with(result));
-        return stack.withRevisions(revisions);
+    private static void undo(Draft draft, Release release) {
+        switch (ReleaseUndo.automatic(release, draft.now(), draft.ids(), draft.nextBirth())) {
+            case Planned.Accepted(var plan) -> draft.put(plan.changes());
+            case Planned.Refused(var reasons) -> {
+                var changes = new ArrayList<Change>();
+                release.services()
+                        .forEach(service -> Release.failure(service)
+                                .ifPresent(paused -> changes.add(new Change.PutService(service.with(new Progress.Paused(
+                                        paused.direction(),
+                                        Verdict.cannotRollBack(paused.why(), reasons),
+                                        paused.at()))))));
+                changes.add(replaced(release, release.revision().with(StackRevision.Result.PAUSED)));
+                draft.put(changes);
+            }
+        }
+    }
+
+    private static void advance(Draft draft, Release release) {
+        var revision = release.revision();
+        if (revision.waits()) {
+            // A change made in this tick brings another sweep; waiting for it gives the same result with and without
+            // the memo.
+            if (release.owned()
+                    .allMatch(service ->
+                            draft.state().services().get(service.id()).equals(Optional.of(service)))) {
+                PreDeployProgress.run(draft, new Release(draft.state(), release.stack(), revision));
+            }
+            return;
+        }
+        var result = result(release);
+        if (result != revision.result()) {
+            var changes = new ArrayList<>(
+                    result == StackRevision.Result.PAUSED && partlyRolledBack(release)
+                            ? failedCanaries(draft, release)
+                            : List.<Change>of());
+            changes.add(replaced(
+                    release, (result == StackRevision.Result.SETTLED ? proved(release) : revision).with(result)));
+            draft.put(changes);
+        }
+    }
+
+    private static StackRevision.Result result(Release release) {
+        var services = release.services().toList();
+        if (services.stream().anyMatch(service -> service.progress() instanceof Progress.Rolling)) {
+            return StackRevision.Result.ROLLING;
+        }
+        if (services.stream().anyMatch(service -> service.progress() instanceof Progress.Paused)) {
+            return StackRevision.Result.PAUSED;
+        }
+        return partlyRolledBack(release) ? StackRevision.Result.FAILED : StackRevision.Result.SETTLED;
+    }
+
+    /** Without a fallback, a failed service returns to its previous spec alone. With one, the whole stack is rolled back instead. */
+    private static boolean partlyRolledBack(Release release) {
+        return release.fallback().isEmpty()
+                && release.services()
+                        .anyMatch(service ->
+                                service.progress() instanceof Progress.RolledBack && !release.drives(service));
+    }
+
+    /** The other services of such a release do not hold a successful canary. */
+    private static List<Change> failedCanaries(Draft draft, Release release) {
+        return release.services()
+                .filter(service -> service.canary().isPresent() && !service.stopped())
+                .flatMap(service -> draft.state().services().get(service.id()).stream())
+                .<Change>map(service -> new Change.PutService(service.with(new Progress.Paused(
+                        Progress.Direction.FORWARD,
+                        "update paused because another service of the release failed",
+                        draft.now()))))
+                .toList();
+    }
+
+    /**
+     * A settled revision is what later releases roll back to, so it must not name a spec whose tasks never proved themselves. That happens when a
+     * service rolled itself back, and in state stored by b0a0f09, where a manual update created no revision.
+     */
+    private static StackRevision proved(Release release) {
+        var services = new TreeMap<>(release.revision().services());
+        services.replaceAll((_, key) -> release.service(key.service())
+                .filter(live -> !live.spec().equals(key) && release.changes(live.id()) && !release.drives(live))
+                .map(Service::spec)
+                .orElse(key));
+        return release.revision().withServices(services);
+    }
+
+    private static Change replaced(Release release, StackRevision current) {
+        var revisions = new ArrayList<>(release.stack().revisions());
+        revisions.set(revisions.size() - 1, current);
+        return new Change.PutStack(release.stack().withRevisions(revisions));
     }
 }

@@ -9,6 +9,8 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
+import io.stackctl.plan.PreDeployDependencies;
+import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 import java.util.List;
@@ -83,6 +85,10 @@ final class StartOrder {
 
     private Optional<Unmet> unmet(Service service) {
         for (var wanted : draft.spec(service).dependencies().orElseThrow().on().entrySet()) {
+            if (service.preDeploy() && startsLater(service, wanted.getKey())) {
+                // The job stands in for the dependency: if that fails, the release does, and with it the wait.
+                return Optional.of(new Unmet(service, wanted.getKey(), wanted.getValue()));
+            }
             var other = find(service, wanted.getKey());
             if (other.isPresent()
                     && !met(other.get(), wanted.getValue())
@@ -91,6 +97,14 @@ final class StartOrder {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether the release of the pre-deploy job has yet to start that dependency. */
+    private boolean startsLater(Service job, String shortName) {
+        return Release.of(draft.state(), job)
+                .filter(release ->
+                        release.revision().waits() && new PreDeployDependencies(release).notStarted(shortName))
+                .isPresent();
     }
 
     /** Whether this service, not started yet, waits for that one, itself or through others. */

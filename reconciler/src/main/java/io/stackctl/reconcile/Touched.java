@@ -5,15 +5,21 @@ import io.stackctl.cluster.Table;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The keys of one table that a draft wrote to. However often a row was written, it becomes one change. */
 final class Touched<K extends Comparable<K>, V> {
     private final TreeSet<K> keys = new TreeSet<>();
-    private final Function<V, Change> put;
+    private final BiFunction<K, V, Change> put;
     private final Function<K, Change> remove;
 
     Touched(Function<V, Change> put, Function<K, Change> remove) {
+        this((K _, V row) -> put.apply(row), remove);
+    }
+
+    /** For rows that do not contain their key. */
+    Touched(BiFunction<K, V, Change> put, Function<K, Change> remove) {
         this.put = put;
         this.remove = remove;
     }
@@ -36,7 +42,7 @@ final class Touched<K extends Comparable<K>, V> {
             var was = before.apply(key);
             var is = after.apply(key);
             if (!was.equals(is)) {
-                changes.add(is.map(put).orElseGet(() -> remove.apply(key)));
+                changes.add(is.map(row -> put.apply(key, row)).orElseGet(() -> remove.apply(key)));
             }
         }
     }

@@ -20,16 +20,18 @@ final class UnusedLogins {
             return;
         }
         var used = new TreeMap<ServiceId, SortedSet<String>>();
-        draft.state().specs().forEach((key, spec) -> {
-    if (draft.reconciles(key.service())) {
-        used.computeIfAbsent(key.service(), _ -> new TreeSet<>()).add(ImageRegistry.of(spec.container().image()));
-    }
-});
+        // As the tick found them: a spec that it removes brings another sweep.
+        draft.before().specs().forEach((key, spec) -> {
+            if (draft.reconciles(key.service())) {
+                used.computeIfAbsent(key.service(), _ -> new TreeSet<>())
+                        .add(ImageRegistry.of(spec.container().image()));
+            }
+        });
         for (var logins : draft.state().logins()) {
             if (!draft.reconciles(logins.service())) {
-    continue;
-}
-var left = new TreeMap<>(logins.registries());
+                continue;
+            }
+            var left = new TreeMap<>(logins.registries());
             left.keySet().retainAll(used.getOrDefault(logins.service(), new TreeSet<>()));
             if (left.isEmpty()) {
                 draft.put(new Change.RemoveLogins(logins.service()));

@@ -54,8 +54,29 @@ final class Updater implements Stage {
         boolean toCome = slots.count(Standing.Stage.OUTDATED) > 0 && allowed > 0;
         if (!toCome && slots.count(Standing.Stage.IN_WORK) == 0 && !draft.full()) {
             Verdict.whenDone(draft, service, rolling, slots)
-                    .ifPresent(progress -> draft.put(new Change.PutService(service.with(progress))));
+                    .ifPresent(progress -> draft.put(ended(draft, service, rolling, policy, slots, progress)));
         }
+    }
+
+    /** Tasks that a resumed or promoted rollout inherited do not count as its failures, but if they never come up, the release has failed. */
+    private static List<Change> ended(
+            Draft draft, Service service, Progress.Rolling rolling, Rollout policy, Standings slots, Progress end) {
+        if (end instanceof Progress.Paused paused
+                && !paused.asked()
+                && rolling.direction() == Progress.Direction.FORWARD
+                && policy.onFailure() == Rollout.OnFailure.ROLLBACK
+                && slots.count(Standing.Stage.HOPELESS) > tolerated(service, rolling, policy)) {
+            var release = Watch.undoable(draft, service);
+            if (release.isPresent()) {
+                return StackResults.failed(draft, release.get(), service, paused.why());
+            }
+        }
+        return List.of(new Change.PutService(service.with(end)));
+    }
+
+    private static double tolerated(Service service, Progress.Rolling rolling, Rollout policy) {
+        return policy.maxFailureRatio()
+                * Math.max(1, Math.min(rolling.slots(), service.canary().orElse(Integer.MAX_VALUE)));
     }
 
     /** A service's first tasks, when its stack cannot go back either, are given the time to come up. */
@@ -64,9 +85,8 @@ final class Updater implements Stage {
         boolean first = rolling.direction() == Progress.Direction.FORWARD
                 && service.previous().isEmpty()
                 && (policy.onFailure() != Rollout.OnFailure.ROLLBACK
-                        || StackRollbackProgress.of(draft, service).isEmpty());
-        int covered = Math.max(1, Math.min(rolling.slots(), service.canary().orElse(Integer.MAX_VALUE)));
-        return !first && slots.failed() > policy.maxFailureRatio() * covered;
+                        || Watch.undoable(draft, service).isEmpty());
+        return !first && slots.failed() > tolerated(service, rolling, policy);
     }
 
     /** Slots that serve nobody come first: replacing them costs nothing. */

@@ -7,6 +7,8 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
+import io.stackctl.plan.Refusal;
+import io.stackctl.plan.ServicePlans;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Rollout;
@@ -16,6 +18,8 @@ import java.util.Optional;
 
 /** How a rollout ends. The texts are Docker's. */
 final class Verdict {
+    private static final String ROLLED_BACK = "update rolled back";
+
     private Verdict() {}
 
     /** What happens to the service after too many of its slots failed, and with it to its stack. */
@@ -30,18 +34,28 @@ final class Verdict {
         if (rolling.direction() == Progress.Direction.BACK) {
             return paused(draft, service, rolling, slots, "rollback paused" + cause);
         }
-        var why = "update rolled back" + cause;
+        var why = ROLLED_BACK + cause;
         if (policy.onFailure() == Rollout.OnFailure.ROLLBACK) {
-            var rollback = StackRollbackProgress.of(draft, service);
-            if (rollback.isPresent()) {
-                return rollback.get().begin(draft, service, rolling, why);
+            var release = Watch.undoable(draft, service);
+            if (release.isPresent()) {
+                return StackResults.failed(draft, release.get(), service, why);
             }
             if (service.previous().isPresent()) {
-                return List.of(new Change.PutService(
-                        back(draft, service, service.previous().get(), rolling.slots(), why)));
+                var against = ServicePlans.againstRollback(draft.state(), service, draft.now());
+                return against.isEmpty()
+                        ? List.of(new Change.PutService(
+                                back(draft, service, service.previous().get(), rolling.slots(), why)))
+                        : paused(draft, service, rolling, slots, cannotRollBack(why, against));
             }
         }
         return paused(draft, service, rolling, slots, "update paused" + cause);
+    }
+
+    /** The reason of a failed update, for when the planner refuses its rollback. */
+    static String cannotRollBack(String why, List<Refusal> reasons) {
+        var refusal = "; cannot roll back: " + reasons.getFirst().sentence();
+        var failure = why.startsWith(ROLLED_BACK) ? "update paused" + why.substring(ROLLED_BACK.length()) : why;
+        return failure.endsWith(refusal) ? failure : failure + refusal;
     }
 
     /** What works is left alone from now on: new tasks that were only about to take over from it go. */
@@ -59,7 +73,7 @@ final class Verdict {
     }
 
     /** The service on its way back to that version. */
-    static Service back(Draft draft, Service service, SpecVersion version, int slots, String why) {
+    private static Service back(Draft draft, Service service, SpecVersion version, int slots, String why) {
         var rollback =
                 new Progress.Rolling(Progress.Direction.BACK, draft.now(), draft.nextBirth(), slots, Optional.of(why));
         return service.back(version, rollback, draft.now());

@@ -3,11 +3,11 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
-import io.stackctl.cluster.Stack;
-import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
+import io.stackctl.release.Release;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
+import java.util.Optional;
 
 /** The watch that a rollout keeps over the tasks it made. */
 final class Watch {
@@ -23,20 +23,19 @@ final class Watch {
 
     /** {@code deploy --on-failure} goes before what the service's own spec says, in what that deploy began. */
     private static Rollout asInTheDeploy(Draft draft, Service service, Rollout update) {
-        return service.stack()
-                .flatMap(id -> draft.state().stacks().get(id))
-                .flatMap(Stack::current)
+        return Release.of(draft.state(), service)
                 // Most deploys ask for nothing, and a stack may have a thousand services to look through.
-                .filter(revision ->
-                        revision.onFailure().isPresent() && revision.services().containsValue(service.spec()))
-                .flatMap(StackRevision::onFailure)
-                .map(asked -> update.with(
-                        switch (asked) {
-                            case ROLLBACK -> Rollout.OnFailure.ROLLBACK;
-                            case PAUSE -> Rollout.OnFailure.PAUSE;
-                            case KEEP -> Rollout.OnFailure.CONTINUE;
-                        }))
+                .filter(release -> (release.revision().onFailure().isPresent()
+                                || release.revision().waits())
+                        && release.drives(service))
+                .map(release -> update.with(release.onFailure(draft.spec(service))))
                 .orElse(update);
+    }
+
+    /** The release that a failure of this service rolls back; empty if the rollout is the service's own, or the stack never settled. */
+    static Optional<Release> undoable(Draft draft, Service service) {
+        return Release.of(draft.state(), service)
+                .filter(release -> release.fallback().isPresent() && release.drives(service));
     }
 
     /** Whether the rollout made this task. */

@@ -4,6 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Task;
 import java.util.List;
 
 /**
@@ -23,7 +24,13 @@ public record Capacity(int possible, List<NodeReason> reasons) {
 
     /** Of {@code wanted} tasks that may go anywhere. A node that never had an engine counts as one that takes all. */
     public static Capacity anywhere(ClusterState state, SpecKey spec, int wanted) {
+        return beside(state, spec, wanted, List.of());
+    }
+
+    /** The same on nodes that keep running those tasks. */
+    public static Capacity beside(ClusterState state, SpecKey spec, int wanted, List<Task> running) {
         var loads = NodeLoads.ofEmptyNodes(state);
+        running.forEach(loads::add);
         if (engineUnknown(loads)) {
             return new Capacity(wanted, List.of());
         }

@@ -54,6 +54,14 @@ public record PortSpec(
         this(target, published, protocol, mode, hostAddress, Optional.empty(), false);
     }
 
+    /** Whether both publish the same number with the same protocol on a common address. */
+    public boolean overlaps(PortSpec other) {
+        return published.isPresent()
+                && published.equals(other.published)
+                && protocol == other.protocol
+                && (hostAddress.isEmpty() || other.hostAddress.isEmpty() || hostAddress.equals(other.hostAddress));
+    }
+
     /** The same with a number outside that the cluster chose. */
     public PortSpec withPublished(Optional<Integer> number) {
         return new PortSpec(target, number, protocol, mode, hostAddress, park, proxyProtocol);

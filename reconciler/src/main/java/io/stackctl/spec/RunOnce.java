@@ -3,14 +3,36 @@ package io.stackctl.spec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The spec of a service that runs one command once, in a container like those of another service. */
 public final class RunOnce {
+    /** The service label that names the service from which this one was derived. */
+    public static final String SOURCE_LABEL = "io.stackctl.derived-from";
+
+    private static final String STACK_LABELS = "com.docker.stack.";
+
     private RunOnce() {}
 
+    /** The name of the service from which the spec was derived; empty for any other spec. */
+    public static Optional<String> source(ServiceSpec spec) {
+        return Optional.ofNullable(spec.labels().get(SOURCE_LABEL));
+    }
+
+    /** Only the stack's labels: a proxy that routes by labels must not find the one-off task. */
+    private static SortedMap<String, String> labels(ServiceSpec service, String name) {
+        var labels = new TreeMap<>(service.labels());
+        labels.keySet().removeIf(key -> !key.startsWith(STACK_LABELS));
+        if (!name.equals(service.name())) {
+            labels.put(SOURCE_LABEL, service.name());
+        }
+        return labels;
+    }
+
     /**
-     * With the networks, files, limits and nodes of the service. It has neither its ports nor its names, so that nobody is led to it, and
-     * no health check, which would end it.
+     * With the service's networks, files, limits, reservations, placement and stack labels. The manager adds its registry credentials. It has neither
+     * the ports nor the aliases, so that no client is routed to it, and no health check, which would end it.
      */
     public static ServiceSpec like(ServiceSpec service, String name, Command command, Mode mode) {
         var once = NewService.of(name, service.container().image());
@@ -26,7 +48,7 @@ public final class RunOnce {
                 service.placement().imagePlatforms());
         return new ServiceSpec(
                 name,
-                Immutable.emptyMap(),
+                labels(service, name),
                 service.container().withCommand(command).withHealthcheck(Healthcheck.OFF),
                 mode,
                 service.resources(),

@@ -227,6 +227,27 @@ public record ServiceSpec(
                 schedule);
     }
 
+    public ServiceSpec withDependencies(Optional<Dependencies> other) {
+        return new ServiceSpec(
+                name,
+                labels,
+                container,
+                mode,
+                resources,
+                restart,
+                update,
+                rollback,
+                placement,
+                networks,
+                ports,
+                endpointMode,
+                pace,
+                other,
+                forceUpdate,
+                preDeploy,
+                schedule);
+    }
+
     public ServiceSpec withPreDeploy(List<String> command) {
         return new ServiceSpec(
                 name,

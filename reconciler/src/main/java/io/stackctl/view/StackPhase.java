@@ -5,6 +5,8 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.Release;
+import io.stackctl.release.ReleaseState;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,46 +64,25 @@ public enum StackPhase {
         if (stack.removing()) {
             return REMOVING;
         }
-        if (goesBackNext(stack) || stack.current().filter(StackRevision::waits).isPresent()) {
+        var release = Release.of(state, stack);
+        // Until the revision has its result, services may still have to be created or pruned.
+        if (release.filter(open -> open.revision().result() == StackRevision.Result.ROLLING
+                        || open.state() == ReleaseState.ROLLING_BACK)
+                .isPresent()) {
             return ROLLING;
         }
-        if (stack.current()
-                .filter(revision -> revision.result() == StackRevision.Result.FAILED)
-                .isPresent()) {
-            return PAUSED; // There is nothing to go back to.
+        if (release.filter(ended -> ended.state() == ReleaseState.FAILED).isPresent()) {
+            return PAUSED;
         }
-        boolean paused = false;
-        boolean rolledBack = false;
-        for (var service : services(state, stack)) {
-            if (service.preDeploy()) {
-                continue; // It has had its say.
-            }
-            switch (service.progress()) {
-                case Progress.Rolling _ -> {
-                    return ROLLING;
-                }
-                case Progress.Paused _ -> paused = true;
-                case Progress.RolledBack _ -> rolledBack |= !service.removing() && !wanted(stack, service);
-                case Progress.Settled _ -> {}
-            }
+        // A single service that was rolled back after a manual change is drift, not the outcome of the release.
+        var phases = services(state, stack).stream()
+                .filter(service -> !service.preDeploy())
+                .map(StackPhase::of)
+                .toList();
+        if (phases.contains(ROLLING)) {
+            return ROLLING;
         }
-        rolledBack |= wentBack(stack);
-        return paused ? PAUSED : rolledBack ? ROLLED_BACK : SETTLED;
-    }
-
-    /** Where the current revision wants it, as after a rollback that was asked for: nothing failed then. */
-    private static boolean wanted(Stack stack, Service service) {
-        return stack.current()
-                .filter(revision -> revision.services().containsValue(service.spec()))
-                .isPresent();
-    }
-
-    /** A revision that failed stays the current one only until the one that brings back an older one is made. */
-    private static boolean goesBackNext(Stack stack) {
-        return stack.current()
-                        .filter(revision -> revision.result() == StackRevision.Result.FAILED)
-                        .isPresent()
-                && stack.settledBefore().isPresent();
+        return phases.contains(PAUSED) ? PAUSED : wentBack(stack) ? ROLLED_BACK : SETTLED;
     }
 
     /** Why the stack went back by itself, as its history says it; empty if it did not. */

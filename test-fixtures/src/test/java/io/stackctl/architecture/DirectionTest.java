@@ -68,7 +68,7 @@ class DirectionTest {
                 .layer("cluster")
                 .definedBy("io.stackctl.cluster..")
                 .layer("schedule")
-                .definedBy("io.stackctl.schedule..")
+                .definedBy("io.stackctl.schedule..", "io.stackctl.release..")
                 .layer("views and plans")
                 .definedBy("io.stackctl.view..", "io.stackctl.plan..")
                 .layer("reconcile")

@@ -15,6 +15,7 @@ final class Modules {
         "io.stackctl.spec..",
         "io.stackctl.cluster..",
         "io.stackctl.schedule..",
+        "io.stackctl.release..",
         "io.stackctl.plan..",
         "io.stackctl.view..",
         "io.stackctl.reconcile..",

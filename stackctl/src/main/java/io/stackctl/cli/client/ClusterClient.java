@@ -150,12 +150,14 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Takes a stack back. {@code to}: a revision that is kept, or 0 for the newest before that settled. */
-    public Responses.Deployed rollback(String stack, long to, String author, String message, StackLock lock)
+    public Responses.Deployed rollback(
+            String stack, long to, String author, String message, boolean allowPending, StackLock lock)
             throws ClusterException, InterruptedException {
         var request = RollbackStackRequest.newBuilder()
                 .setRequestId(newRequestId())
                 .setName(stack)
                 .setTo(to)
+                .setAllowPending(allowPending)
                 .setAuthor(author)
                 .setMessage(message);
         return Calls.retried(() -> ResponseMessages.deployed(control(Limits.CALL)

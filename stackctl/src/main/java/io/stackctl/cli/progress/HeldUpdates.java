@@ -25,13 +25,16 @@ public final class HeldUpdates {
 
     /** Whether all that stands still does so because of canaries that serve. */
     static boolean onlyCanaries(List<ServiceState> services) {
-        return paused(services).stream().allMatch(service -> asked(service) && isCanary(service));
+        return !paused(services).isEmpty()
+                && paused(services).stream().allMatch(service -> asked(service) && isCanary(service));
     }
 
     /** Whether somebody has only to say that it may go on; what was stopped gets no further by itself. */
     static boolean onlyAsked(List<ServiceState> services) {
-        return paused(services).stream()
-                .allMatch(service -> asked(service) && !service.service().stopped());
+        return !paused(services).isEmpty()
+                && paused(services).stream()
+                        .allMatch(
+                                service -> asked(service) && !service.service().stopped());
     }
 
     /** {@code web: 1 of 4 tasks have the new version, as asked for}. */

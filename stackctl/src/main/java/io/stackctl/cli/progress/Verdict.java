@@ -3,6 +3,8 @@ package io.stackctl.cli.progress;
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.client.StackStatus;
 import io.stackctl.cluster.Progress;
+import io.stackctl.plan.PlanStep;
+import io.stackctl.release.Release;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,16 +49,36 @@ public sealed interface Verdict {
     }
 
     private static Verdict paused(StackStatus status, Expectation expected) {
-        if (HeldUpdates.onlyCanaries(status.services())) {
-            return new Canary(HeldUpdates.canaries(status.services()));
+        // A pre-deploy job of an earlier deploy, or a service that this one prunes, says nothing about the rollout.
+        var services = status.services().stream()
+                .filter(service -> !service.service().preDeploy() && !pruned(service, expected))
+                .toList();
+        boolean held = HeldUpdates.onlyCanaries(services) || HeldUpdates.onlyAsked(services);
+        if (held && takenBack(status, expected)) {
+            return new RolledBack(Words.oneLine(status.whyBack().orElseThrow()));
         }
-        if (HeldUpdates.onlyAsked(status.services())) {
-            return new UnderWay();
+        if (held && !failedBeforeRollout(status, expected)) {
+            return HeldUpdates.onlyCanaries(services) ? new Canary(HeldUpdates.canaries(services)) : new UnderWay();
         }
         var first = status.whyBack().filter(_ -> takenBack(status, expected));
-        return new Failed(first.map(failure -> Words.oneLine(failure) + "; on the way back: ")
+        return new Failed(first.map(failure -> Words.oneLine(failure) + "; while rolling back: ")
                         .orElse("")
                 + why(status));
+    }
+
+    private static boolean pruned(ServiceState service, Expectation expected) {
+        return expected.steps().stream()
+                .anyMatch(step -> step instanceof PlanStep.Remove
+                        && step.subject().id().equals(service.service().id().value()));
+    }
+
+    /** A pre-deploy command failed, and the stack had no revision to return to. */
+    private static boolean failedBeforeRollout(StackStatus status, Expectation expected) {
+        return status.whyBack().isEmpty()
+                && !expected.back()
+                && status.services().stream()
+                        .anyMatch(service -> service.service().preDeploy()
+                                && Release.failure(service.service()).isPresent());
     }
 
     /** The newer revision is the cluster's own answer to the failure of the one that is waited for. */
@@ -99,7 +121,9 @@ public sealed interface Verdict {
         List<String> reasons = status.services().stream()
                 .flatMap(service -> why(service).stream())
                 .toList();
-        return reasons.isEmpty() ? "the cluster gives no reason" : String.join("; ", reasons);
+        return reasons.isEmpty()
+                ? "the release was cancelled; see stackctl history " + status.name()
+                : String.join("; ", reasons);
     }
 
     private static Optional<String> why(ServiceState service) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code stackctl abort}. */
@@ -25,7 +26,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl abort demo",
             "",
-            "The stack goes back to the last revision that settled; only tasks of the new version are replaced.",
+            "The services that the deploy changed return to the last revision that settled; only tasks of the new version are",
+            "replaced. Replica counts set with 'service scale' and manual changes to other services stay.",
             "stackctl rollback goes back from a deploy that has settled."
         })
 public final class AbortCommand implements Callable<Integer> {
@@ -33,6 +35,11 @@ public final class AbortCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
     private String stack = "";
+
+    @Option(
+            names = "--allow-pending",
+            description = "Abort even if no known node can run some tasks of the earlier revision")
+    private boolean allowPending;
 
     @Mixin
     private final WaitOptions wait = new WaitOptions();
@@ -62,7 +69,7 @@ public final class AbortCommand implements Callable<Integer> {
                     .orElseThrow(() -> CommandException.error("nothing found in stack: " + stack));
             var revision = open(found);
             var message = "aborted revision " + revision.number();
-            var begun = client.rollback(stack, 0, StackInput.author(context), message, lock);
+            var begun = client.rollback(stack, 0, StackInput.author(context), message, allowPending, lock);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }

@@ -51,7 +51,11 @@ final class OperatedNames {
                     service.stack().orElse(service.id()),
                     new Target(
                             awaited,
-                            mayGoBack ? expectation(operated, service).goingBack() : expectation(operated, service)));
+                            // A stack that fails gets a new revision. Its current one may restore a canary that
+                            // outlived a cancelled deploy.
+                            mayGoBack || service.stack().isPresent()
+                                    ? expectation(operated, service).goingBack()
+                                    : expectation(operated, service)));
         }
         return new ArrayList<>(targets.values());
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl rollback --to 42 -m 'checkout is slow' demo",
             "",
             "Services with their images, and the secrets and configs they had, go back together, as a new revision.",
-            "Exit codes: 0 converged; 4 failed; 5 timeout; 7 locked or superseded; 130 interrupted."
+            "Exit codes: 0 converged; 4 failed; 5 timeout; 6 cannot be placed; 7 locked or superseded; 130 interrupted."
         })
 public final class RollbackCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -44,6 +44,9 @@ public final class RollbackCommand implements Callable<Integer> {
             paramLabel = "TEXT",
             description = "A message for the history")
     private String message = "";
+
+    @Option(names = "--allow-pending", description = "Roll back even if no known node can run some tasks")
+    private boolean allowPending;
 
     @Mixin
     private final WaitOptions wait = new WaitOptions();
@@ -69,7 +72,7 @@ public final class RollbackCommand implements Callable<Integer> {
                         List.of(stack),
                         "rollback",
                         text -> printer.remark(text, context.clock().instant()))) {
-            var begun = client.rollback(stack, to, StackInput.author(context), message, lock);
+            var begun = client.rollback(stack, to, StackInput.author(context), message, allowPending, lock);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }

@@ -139,7 +139,7 @@ class VerdictTest {
                                                     Progress.Direction.BACK, "task 3 failed", START))
                                             .build()),
                             new Verdict.Failed(
-                                    "revision 43 failed: service new: exit 1; on the way back: service web: task 3 failed")),
+                                    "revision 43 failed: service new: exit 1; while rolling back: service web: task 3 failed")),
                     new Case(
                             "only a service that is gone by now had failed",
                             newer(

@@ -163,7 +163,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                     message.getName(),
                     message.getTo() == 0 ? Optional.empty() : Optional.of(message.getTo()),
                     message.getAuthor(),
-                    message.getMessage());
+                    message.getMessage(),
+                    message.getAllowPending());
             var stacks = List.of(message.getName());
             try (var _ =
                     write(message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "rollback")) {

@@ -50,7 +50,7 @@ final class RequestLogins {
         return Lookup.named(state, service)
                 .flatMap(live -> state.logins().get(live.id()))
                 .flatMap(logins -> Optional.ofNullable(logins.registries().get(registry)))
-                .map(login -> LoginVault.of(state).open(service, registry, login));
+                .map(login -> LoginVault.of(state).open(state, service, registry, login));
     }
 
     /** What came with the request, for the services that need it, by name and registry; sealed, to be kept. */

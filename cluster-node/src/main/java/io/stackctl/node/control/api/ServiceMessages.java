@@ -84,6 +84,7 @@ final class ServiceMessages {
                 .setRevision(done.revision().value())
                 .setChanged(done.changed())
                 .addAllWarnings(unchecked.warnings())
+                .addAllWarnings(done.warnings())
                 .addAllUnchecked(unchecked.services());
         done.service()
                 .or(() -> now)

@@ -3,6 +3,7 @@ package io.stackctl.node.control.request;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.SealedLogin;
 import io.stackctl.node.docker.RegistryLogin;
+import io.stackctl.plan.LoginPlans;
 import java.nio.charset.StandardCharsets;
 
 /** Seals logins to registries as the contents of secrets are, each for one service and one registry. */
@@ -29,6 +30,27 @@ public final class LoginVault {
     public RegistryLogin open(String service, String registry, SealedLogin login) {
         return new RegistryLogin(
                 new String(vault.open(name(service, registry), login.sealed()), StandardCharsets.UTF_8));
+    }
+
+    /** As above, and also opens the credentials of a pre-deploy job that b0a0f09 sealed under the name of the job's service. */
+    public RegistryLogin open(ClusterState state, String service, String registry, SealedLogin login) {
+        try {
+            return open(service, registry, login);
+        } catch (IllegalStateException underOwnName) {
+            var formerNames = state.services()
+                    .values()
+                    .filter(job -> job.name().equals(service))
+                    .flatMap(job -> LoginPlans.formerNames(state, job).stream())
+                    .toList();
+            for (var former : formerNames) {
+                try {
+                    return open(former, registry, login);
+                } catch (IllegalStateException underFormerName) {
+                    underOwnName.addSuppressed(underFormerName);
+                }
+            }
+            throw underOwnName;
+        }
     }
 
     /** No secret has such a name. */

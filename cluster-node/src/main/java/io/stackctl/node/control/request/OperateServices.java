@@ -40,7 +40,12 @@ public record OperateServices(RequestId id, ServiceOperations.Operation operatio
             if (problem.isPresent()) {
                 return new Planned.Refused<>(problem.get());
             }
-            var named = NamedServices.of(state, name).services();
+            var found = NamedServices.of(state, name);
+            var named = found.services();
+            var refusal = ServiceOperations.refusal(state, named, found.stack().isPresent(), operation);
+            if (refusal.isPresent()) {
+                return new Planned.Refused<>(PlanRefusals.refusal(List.of(refusal.get())));
+            }
             var idle = ServiceOperations.idle(name, named, operation);
             if (idle.isPresent()) {
                 return new Planned.Refused<>(Refusal.of(Refusal.Kind.CONFLICT, idle.get()));

@@ -5,7 +5,9 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.plan.PlanContext;
+import io.stackctl.plan.StackPlanner;
 import io.stackctl.plan.StepwiseDeploy;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,6 +29,10 @@ public record PartOfStack<T>(Request<T> request, String stack, boolean removes) 
 
     @Override
     public Planned<T> plan(ClusterState state, Context context) {
+        var busy = StackPlanner.busy(state, stack).filter(_ -> !removes);
+        if (busy.isPresent()) {
+            return new Planned.Refused<>(PlanRefusals.refusal(List.of(busy.get())));
+        }
         return switch (request.plan(state, context)) {
             case Planned.Refused<T> refused -> refused;
             case Planned.Accepted<T>(var changes, var reply) -> {

@@ -13,8 +13,10 @@ import io.stackctl.plan.Refusal.NoPreviousSpec;
 import io.stackctl.plan.Refusal.NothingToGoBackTo;
 import io.stackctl.plan.Refusal.OutOfSequence;
 import io.stackctl.plan.Refusal.PortTaken;
+import io.stackctl.plan.Refusal.PreDeployIsFixed;
 import io.stackctl.plan.Refusal.PreDeployRuns;
 import io.stackctl.plan.Refusal.Predefined;
+import io.stackctl.plan.Refusal.Reserved;
 import io.stackctl.plan.Refusal.RevisionNeeds;
 import io.stackctl.plan.Refusal.StalePlan;
 import io.stackctl.plan.Refusal.UnfitAddresses;
@@ -71,6 +73,8 @@ public final class PlanRefusals {
                     RevisionNeeds _,
                     OutOfSequence _,
                     PreDeployRuns _,
+                    Reserved _,
+                    PreDeployIsFixed _,
                     NoPreviousSpec _ -> Refusal.Kind.CONFLICT;
             case StalePlan _ -> Refusal.Kind.STALE_PLAN;
             case ModeChange _, ContentMissing _ -> Refusal.Kind.INVALID;

@@ -11,7 +11,6 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
-import io.stackctl.plan.LoginPlans;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServicePlans;
@@ -28,9 +27,14 @@ public final class ServiceRequests {
     private ServiceRequests() {}
 
     /** {@code service}: as it is after the request; empty when the request had been carried out before. */
-    public record Done(Revision revision, Optional<Service> service, List<PlanStep> steps, boolean changed) {
+    public record Done(
+            Revision revision,
+            Optional<Service> service,
+            List<PlanStep> steps,
+            boolean changed,
+            List<String> warnings) {
         static Done before(Answered answered) {
-            return new Done(answered.revision(), Optional.empty(), List.of(), true);
+            return new Done(answered.revision(), Optional.empty(), List.of(), true, List.of());
         }
     }
 
@@ -136,7 +140,7 @@ public final class ServiceRequests {
                     var why = ServicePlans.unknown(state, nameOrId).sentence();
                     removals.add(new ContentRequests.Removal(nameOrId, Optional.of(why)));
                 } else {
-                    var more = ServicePlans.remove(live.get(), world(context)).changes();
+                    var more = ServicePlans.remove(draft, live.get(), world(context));
                     removals.add(new ContentRequests.Removal(nameOrId, Optional.empty()));
                     changes.addAll(more);
                     draft = draft.with(more);
@@ -162,10 +166,17 @@ public final class ServiceRequests {
         return switch (outcome) {
             case ServicePlans.Outcome.Refused(var reasons) ->
                 new Request.Planned.Refused<>(PlanRefusals.refusal(reasons));
-            case ServicePlans.Outcome.Accepted(var service, var steps, var changes) ->
-                new Request.Planned.Accepted<>(
-                        LoginPlans.with(before, changes, logins),
-                        revision -> new Done(revision, Optional.of(service), steps, !changes.isEmpty()));
+            case ServicePlans.Outcome.Accepted accepted -> {
+                var warnings = ServicePlans.warning(before, accepted).stream().toList();
+                yield new Request.Planned.Accepted<>(
+                        LoginChanges.with(before, accepted.changes(), logins),
+                        revision -> new Done(
+                                revision,
+                                Optional.of(accepted.service()),
+                                accepted.steps(),
+                                !accepted.changes().isEmpty(),
+                                warnings));
+            }
         };
     }
 

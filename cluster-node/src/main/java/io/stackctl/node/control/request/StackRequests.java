@@ -12,7 +12,6 @@ import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
-import io.stackctl.plan.LoginPlans;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
@@ -58,7 +57,7 @@ public final class StackRequests {
                 return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, wrong.get()));
             }
             var world = new PlanContext(context.now(), context.ids(), author, message, gitRevision);
-            return planned(StackPlanner.plan(state, stack, options, contents, world), state, logins);
+            return planned(StackPlanner.deploy(state, stack, options, contents, world), state, logins);
         }
 
         /** What it would do to that state; the very plan that would be carried out. */
@@ -82,14 +81,20 @@ public final class StackRequests {
                 new Request.Planned.Refused<>(PlanRefusals.refusal(reasons));
             case io.stackctl.plan.Planned.Accepted(var plan) ->
                 new Request.Planned.Accepted<>(
-                        LoginPlans.with(before, plan.changes(), logins),
+                        LoginChanges.with(before, plan.changes(), logins),
                         revision -> new Deployed(revision, Optional.of(plan)));
         };
     }
 
     /** A whole stack goes back. {@code to}: a kept revision; without one the newest before that settled. */
-    public record Rollback(RequestId id, String stack, Optional<Long> to, String author, String message)
+    public record Rollback(
+            RequestId id, String stack, Optional<Long> to, String author, String message, boolean allowPending)
             implements Request<Deployed> {
+        /** Refused if no known node can run a task. */
+        public Rollback(RequestId id, String stack, Optional<Long> to, String author, String message) {
+            this(id, stack, to, author, message, false);
+        }
+
         @Override
         public String reason() {
             return "roll back " + stack;
@@ -98,7 +103,7 @@ public final class StackRequests {
         @Override
         public Planned<Deployed> plan(ClusterState state, Context context) {
             var world = new PlanContext(context.now(), context.ids(), author, message, Optional.empty());
-            return planned(StackRollback.plan(state, stack, to, world), state, Immutable.emptyMap());
+            return planned(StackRollback.plan(state, stack, to, allowPending, world), state, Immutable.emptyMap());
         }
 
         @Override

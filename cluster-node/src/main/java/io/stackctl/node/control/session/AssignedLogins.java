@@ -45,8 +45,8 @@ public final class AssignedLogins {
                     .forEach((registry, login) -> message.addLogins(RegistryLoginMessage.newBuilder()
                             .setServiceId(logins.service().value())
                             .setRegistry(registry)
-                            .setLogin(
-                                    vault.open(service.name(), registry, login).encoded())));
+                            .setLogin(vault.open(state, service.name(), registry, login)
+                                    .encoded())));
         }
     }
 }

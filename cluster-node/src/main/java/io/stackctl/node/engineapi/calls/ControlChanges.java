@@ -33,6 +33,7 @@ import io.stackctl.wire.proto.ServiceConductMessage;
 import io.stackctl.wire.proto.UpdateNodeRequest;
 import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
@@ -110,7 +111,7 @@ public final class ControlChanges implements Changes {
     }
 
     @Override
-    public void updateService(
+    public List<String> updateService(
             String id, long version, ServiceSpec spec, boolean start, Optional<String> login, Optional<String> stack)
             throws ApiException, InterruptedException {
         var request = UpdateServiceRequest.newBuilder()
@@ -121,16 +122,16 @@ public final class ControlChanges implements Changes {
                 .setSpec(SpecCodec.toMessage(spec))
                 .setConduct(conduct(spec, login).toBuilder().setStart(start))
                 .build();
-        var _ = call(control -> control.updateService(request), Refusals::ofSpec);
+        return call(control -> control.updateService(request), Refusals::ofSpec).getWarningsList();
     }
 
     @Override
-    public void rollbackService(String id) throws ApiException, InterruptedException {
+    public List<String> rollbackService(String id) throws ApiException, InterruptedException {
         var request = RollbackServiceRequest.newBuilder()
                 .setRequestId(request())
                 .setNameOrId(id)
                 .build();
-        var _ = call(control -> control.rollbackService(request));
+        return call(control -> control.rollbackService(request)).getWarningsList();
     }
 
     private static RemoveContentsRequest removal(String id) {

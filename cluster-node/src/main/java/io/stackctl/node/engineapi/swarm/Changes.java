@@ -5,6 +5,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -19,12 +20,16 @@ public interface Changes {
     String createService(ServiceSpec spec, Optional<String> login, Optional<String> stack)
             throws ApiException, InterruptedException;
 
-    /** {@code version}: of the spec that this one was made from. {@code start}: the service starts again if it was stopped. */
-    void updateService(
+    /** {@code version}: of the spec that this one was made from. {@code start}: the service starts again if it was stopped.
+     *
+     * @return warnings for the client
+     */
+    List<String> updateService(
             String id, long version, ServiceSpec spec, boolean start, Optional<String> login, Optional<String> stack)
             throws ApiException, InterruptedException;
 
-    void rollbackService(String id) throws ApiException, InterruptedException;
+    /** Returns warnings for the client. */
+    List<String> rollbackService(String id) throws ApiException, InterruptedException;
 
     void removeService(String id, Optional<String> stack) throws ApiException, InterruptedException;
 

@@ -3,6 +3,7 @@ package io.stackctl.node.engineapi.swarm;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Stack;
 import io.stackctl.inspect.Fields;
 import io.stackctl.node.engineapi.http.ApiAnswer;
@@ -10,6 +11,7 @@ import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.NewService;
+import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
 import io.stackctl.wire.engine.Part;
@@ -87,8 +89,9 @@ final class ServiceWrites implements SwarmEndpoints.Group {
         if (from.equals("previous-spec") && service.previous().isEmpty()) {
             throw new ApiException(500, "service does not have a previous spec");
         }
+        List<String> warnings;
         if (rollback.equals("previous")) {
-            changes.rollbackService(service.id().value());
+            warnings = changes.rollbackService(service.id().value());
         } else {
             var running = state.spec(service);
             var given = new Part("ServiceSpec", body);
@@ -99,9 +102,16 @@ final class ServiceWrites implements SwarmEndpoints.Group {
             boolean staysStopped =
                     service.stopped() && stack.isEmpty() && spec.mode().equals(new Mode.Replicated(0));
             var wanted = staysStopped ? spec.withMode(running.mode()) : spec;
-            changes.updateService(service.id().value(), version, wanted, !staysStopped, login(request), stack);
+            var all =
+                    changes.updateService(service.id().value(), version, wanted, !staysStopped, login(request), stack);
+            // The calls of docker stack deploy form a release of their own, and join none.
+            warnings = stack.isEmpty() ? all : List.of();
         }
-        return Bodies.of(200, new Fields().put("Warnings", Value.nothing()).value());
+        return Bodies.of(
+                200,
+                new Fields()
+                        .put("Warnings", warnings.isEmpty() ? Value.nothing() : Value.of(warnings))
+                        .value());
     }
 
     /**
@@ -133,8 +143,20 @@ final class ServiceWrites implements SwarmEndpoints.Group {
 
     private ApiAnswer remove(String nameOrId) throws ApiException, InterruptedException {
         var state = cluster.state();
+        if (state.services()
+                .get(new ServiceId(nameOrId))
+                .filter(leaving -> leaving.removing() && leaving.stack().isPresent())
+                .isPresent()) {
+            // Clients remove a stack's services one by one, and removing one can end a release that had created
+            // another.
+            return Bodies.nothing(200);
+        }
         var service = ServiceReads.find(state, nameOrId);
-        var stack = service.stack().flatMap(state.stacks()::get).map(Stack::name);
+        var spec = state.spec(service);
+        var stack = service.stack()
+                .flatMap(state.stacks()::get)
+                .map(Stack::name)
+                .or(() -> RunOnce.source(spec).flatMap(_ -> StackLabel.of(spec.labels())));
         changes.removeService(service.id().value(), stack);
         return Bodies.nothing(200);
     }

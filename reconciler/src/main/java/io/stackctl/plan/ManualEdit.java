@@ -1,0 +1,116 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.Release;
+import io.stackctl.release.ReleaseOperation;
+import io.stackctl.release.Transition;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** What a change to a single service means for the release of its stack. */
+final class ManualEdit {
+    private final Service live;
+    private final Optional<Release> release;
+    private final ReleaseOperation operation;
+    private final String command;
+
+    private ManualEdit(
+            ClusterState state, Service live, String command, Function<Release, ReleaseOperation> operation) {
+        this.live = live;
+        this.command = command;
+        this.release = Release.of(state, live);
+        this.operation = release.map(operation).orElse(ReleaseOperation.EDIT_OTHER_SERVICE);
+    }
+
+    /** {@code command}: how the history names it, such as {@code update}. */
+    static ManualEdit update(ClusterState state, Service live, ServiceSpec wanted, String command) {
+        return new ManualEdit(state, live, command, release -> {
+            if (live.preDeploy()) {
+                return ReleaseOperation.EDIT_PRE_DEPLOY;
+            }
+            if (command.equals("update") && Scaling.only(state.spec(live), wanted)) {
+                return ReleaseOperation.SCALE;
+            }
+            return changed(release, live)
+                    ? ReleaseOperation.UPDATE_CHANGED_SERVICE
+                    : ReleaseOperation.EDIT_OTHER_SERVICE;
+        });
+    }
+
+    static ManualEdit removal(ClusterState state, Service live) {
+        return new ManualEdit(state, live, "rm", release -> {
+            if (live.preDeploy()) {
+                return Release.succeeded(live)
+                        ? ReleaseOperation.EDIT_OTHER_SERVICE
+                        : ReleaseOperation.REMOVE_PRE_DEPLOY;
+            }
+            boolean named = release.key(live.id()).isPresent();
+            return named && changed(release, live)
+                    ? ReleaseOperation.REMOVE_CHANGED_SERVICE
+                    : ReleaseOperation.EDIT_OTHER_SERVICE;
+        });
+    }
+
+    private static boolean changed(Release release, Service live) {
+        return release.undecided() && release.changes(live.id());
+    }
+
+    private Transition transition() {
+        return release.map(found -> found.on(operation)).orElse(Transition.APPLY);
+    }
+
+    Optional<Refusal> refusal() {
+        return release.filter(_ -> transition() == Transition.REFUSE)
+                .map(found -> live.preDeploy()
+                        ? new Refusal.PreDeployIsFixed(live.name())
+                        : new Refusal.PreDeployRuns(
+                                found.stack().name(), found.revision().number()));
+    }
+
+    /** The planned changes of the service, followed by those of its stack's release. {@code after}: the service as planned. */
+    List<Change> changes(List<Change> planned, Service after, PlanContext context) {
+        var changes = new ArrayList<>(planned);
+        release.ifPresent(found -> {
+            switch (transition()) {
+                case JOIN ->
+                    changes.add(new Change.PutStack(Restoration.revised(found.stack(), joined(found, after, context))));
+                case CANCEL -> {
+                    var without = new Release(found.cluster().with(planned), found.stack(), found.revision());
+                    changes.addAll(ReleaseCancellation.failed(
+                            without, "service " + live.name() + " was removed", context.now(), context.ids()));
+                }
+                case APPLY, OVERLAY -> {}
+                case BEGIN, SUPERSEDE, UNDO, RESTORE, REFUSE ->
+                    throw new IllegalStateException(transition() + " for " + operation);
+            }
+        });
+        return changes;
+    }
+
+    private StackRevision joined(Release found, Service after, PlanContext context) {
+        var open = found.revision();
+        var services = new TreeMap<>(open.services());
+        services.replaceAll((_, key) -> key.service().equals(live.id()) ? after.spec() : key);
+        services.values().removeIf(key -> after.removing() && key.service().equals(live.id()));
+        return new StackRevision(
+                open.number() + 1,
+                context.now(),
+                context.author(),
+                "service " + command + " " + live.name() + " during revision " + open.number(),
+                Optional.empty(),
+                Optional.empty(),
+                services,
+                open.networks(),
+                open.secrets(),
+                open.configs(),
+                StackRevision.Result.ROLLING,
+                open.onFailure());
+    }
+}

@@ -1,0 +1,147 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.release.Release;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec.Dependencies;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The services that start before a pre-deploy command, because its service depends on them and they are stopped, or new: no settled revision has
+ * them. Every other service keeps running unchanged until the commands have succeeded.
+ */
+public final class PreDeployDependencies {
+    private final Release release;
+    private final ClusterState state;
+
+    /** {@code release}: one whose revision waits. */
+    public PreDeployDependencies(Release release) {
+        this.release = release;
+        this.state = release.cluster();
+    }
+
+    static boolean isNew(Release release, SpecKey key) {
+        return release.fallback()
+                .flatMap(before -> Release.key(before, key.service()))
+                .isEmpty();
+    }
+
+    /** What the command of the service waits for. It runs only once, so a dependency must serve, not merely have started. */
+    Optional<Dependencies> awaitedBy(SpecKey service) {
+        var awaited = new TreeMap<String, Condition>();
+        dependencies(service)
+                .forEach((name, condition) -> key(name)
+                        .filter(key -> (isNew(release, key) || pending(key))
+                                && !blocked(key)
+                                && !reachable(key).contains(service))
+                        .ifPresent(_ ->
+                                awaited.put(name, condition == Condition.STARTED ? Condition.HEALTHY : condition)));
+        return awaited.isEmpty() ? Optional.empty() : Optional.of(new Dependencies(awaited));
+    }
+
+    /** The dependencies of the service that cannot start early, because a service of the previous release still has their port. */
+    Stream<SpecKey> blockedFor(SpecKey service) {
+        return reachable(service).stream().filter(key -> pending(key) && blocked(key));
+    }
+
+    /** Whether that service of the stack is still to be started, so that a command must not take its present state for granted. */
+    public boolean notStarted(String shortName) {
+        return key(shortName).filter(key -> pending(key) && !blocked(key)).isPresent();
+    }
+
+    /** The dependencies to start now: their own commands have succeeded, and what they depend on has been started. */
+    List<SpecKey> due() {
+        var unfinished = release.jobs()
+                .filter(job -> !Release.succeeded(job))
+                .flatMap(job -> RunOnce.source(state.spec(job)).stream())
+                .toList();
+        return needed().stream()
+                .filter(key ->
+                        pending(key) && !unfinished.contains(state.spec(key).name()))
+                .filter(key -> direct(key)
+                        .noneMatch(other -> pending(other)
+                                && !blocked(other)
+                                && !reachable(other).contains(key)))
+                .toList();
+    }
+
+    /** A dependency that was started for this release and did not come up. */
+    public Optional<Service> failed() {
+        return needed().stream()
+                .flatMap(key -> release.service(key.service()).stream())
+                .filter(live -> Release.failure(live)
+                        .filter(paused ->
+                                !paused.at().isBefore(release.revision().at()))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private SortedSet<SpecKey> needed() {
+        var needed = new TreeSet<SpecKey>();
+        release.jobs()
+                .filter(job -> !Release.succeeded(job))
+                .forEach(job -> direct(job.spec()).forEach(key -> collect(key, needed)));
+        return needed;
+    }
+
+    private void collect(SpecKey key, SortedSet<SpecKey> needed) {
+        if ((isNew(release, key) || pending(key)) && !blocked(key) && needed.add(key)) {
+            direct(key).forEach(other -> collect(other, needed));
+        }
+    }
+
+    private boolean pending(SpecKey key) {
+        var began = release.revision().at();
+        return release.service(key.service())
+                .map(live -> live.stopped()
+                        ? !WaitingRevision.stoppedSince(live, began)
+                        : isNew(release, key)
+                                && (live.version().compareTo(key.version()) < 0
+                                        || Release.failure(live)
+                                                .filter(paused -> paused.at().isBefore(began))
+                                                .isPresent()))
+                .orElseGet(() -> isNew(release, key));
+    }
+
+    private boolean blocked(SpecKey key) {
+        var ports = state.spec(key).ports();
+        return isNew(release, key)
+                && !ports.isEmpty()
+                && release.owned()
+                        .filter(other -> !other.id().equals(key.service()))
+                        .flatMap(other -> other.ports().stream())
+                        .anyMatch(taken -> ports.stream().anyMatch(taken::overlaps));
+    }
+
+    private SortedSet<SpecKey> reachable(SpecKey from) {
+        var reached = new TreeSet<SpecKey>();
+        var open = new ArrayDeque<>(List.of(from));
+        while (!open.isEmpty()) {
+            direct(open.remove()).filter(reached::add).forEach(open::add);
+        }
+        return reached;
+    }
+
+    private Stream<SpecKey> direct(SpecKey key) {
+        return dependencies(key).keySet().stream().flatMap(name -> key(name).stream());
+    }
+
+    private SortedMap<String, Condition> dependencies(SpecKey key) {
+        return state.spec(key).dependencies().map(Dependencies::on).orElse(Immutable.emptyMap());
+    }
+
+    private Optional<SpecKey> key(String shortName) {
+        return Optional.ofNullable(release.revision().services().get(shortName));
+    }
+}

@@ -1,0 +1,95 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Ids;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.Claims;
+import io.stackctl.release.Release;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Ends a release while its pre-deploy commands run. No service has changed, so the stack returns to the revision before it, even if that one has
+ * not settled: a held canary stays held. Dependencies that were created for the commands are removed.
+ */
+public final class ReleaseCancellation {
+    private ReleaseCancellation() {}
+
+    /** For {@code abort}, which also stops the commands. Empty if there is no earlier revision. */
+    static Optional<Planned> aborted(RevisionPlanner planner, Release release) {
+        return base(release).map(base -> {
+            release.jobs().forEach(job -> planner.remove(job, true));
+            return restore(planner, release, release.stack(), base);
+        });
+    }
+
+    /**
+     * Commands that have started run to their end; the others are removed. Without an earlier revision, the release stays failed and its dependencies
+     * keep running.
+     */
+    public static List<Change> failed(Release release, String why, Instant now, Ids ids) {
+        var revision = release.revision();
+        var stack = Revisions.replaced(
+                release.stack(), revision.with(StackRevision.Result.FAILED).withRest(Optional.empty()));
+        var changes = new ArrayList<Change>();
+        release.jobs()
+                .filter(job -> !Claims.isFinishedJob(job)
+                        && release.cluster()
+                                .tasks()
+                                .of(job.id())
+                                .values()
+                                .noneMatch(task -> task.desired() == Desired.COMPLETE))
+                .forEach(job -> changes.add(new Change.PutService(job.onTheWayOut(now))));
+        var base = base(release);
+        if (base.isEmpty()) {
+            changes.add(new Change.PutStack(stack));
+            return changes;
+        }
+        var message = "revision " + revision.number() + " failed: " + why + "; revision "
+                + base.get().number() + " was not touched";
+        var context = new PlanContext(now, ids, revision.author(), message, Optional.empty());
+        var draft = PlanDraft.ofRevision(release.cluster(), stack, new DeployOptions(false, true), context);
+        restore(
+                new RevisionPlanner(
+                        draft, new Birth(release.cluster().revision().next(), 0)),
+                release,
+                stack,
+                base.get());
+        changes.addAll(draft.changes);
+        return changes;
+    }
+
+    private static Optional<StackRevision> base(Release release) {
+        return release.stack().revisions().reversed().stream()
+                .skip(1)
+                .findFirst()
+                .filter(before -> before.result() != StackRevision.Result.FAILED)
+                .or(release::fallback);
+    }
+
+    private static Planned restore(RevisionPlanner planner, Release release, Stack stack, StackRevision base) {
+        var services = planner.draft.services;
+        services.putAll(base.services());
+        release.revision()
+                .services()
+                .forEach((name, key) -> release.service(key.service()).ifPresent(live -> {
+                    boolean applied =
+                            !live.updatedAt().isBefore(release.revision().at())
+                                    && live.spec().equals(key);
+                    if (Release.key(base, live.id()).isPresent()) {
+                        if (applied && PreDeployDependencies.isNew(release, key)) {
+                            services.put(name, key);
+                        }
+                    } else if (!live.createdAt().isBefore(release.revision().at())) {
+                        planner.remove(live, true);
+                    }
+                }));
+        return planner.restoring(
+                stack, base, base.onFailure().filter(_ -> base.result() != StackRevision.Result.SETTLED));
+    }
+}

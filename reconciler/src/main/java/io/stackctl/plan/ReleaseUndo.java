@@ -1,0 +1,155 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Ids;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.release.Release;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * Undoes an unfinished release: the services that it changed return to the last settled revision. What an operator did meanwhile stays: replica
+ * counts, removals, and changes to other services.
+ */
+public final class ReleaseUndo {
+    private final RevisionPlanner planner;
+    private final Release release;
+    private final ClusterState state;
+    private final String why;
+    private final boolean requested;
+
+    private ReleaseUndo(RevisionPlanner planner, Release release, String why, boolean requested) {
+        this.planner = planner;
+        this.release = release;
+        this.state = release.cluster();
+        this.why = why;
+        this.requested = requested;
+    }
+
+    /** For {@code abort}, which also starts services that are stopped. */
+    static Planned requested(RevisionPlanner planner, Release release, String why) {
+        return new ReleaseUndo(planner, release, why, true).plan();
+    }
+
+    /** For a release that failed and has a fallback. As for a detached deploy, tasks that cannot be placed wait. */
+    public static Planned automatic(Release release, Instant now, Ids ids, Birth born) {
+        long failed = release.revision().number();
+        long target = release.fallback().orElseThrow().number();
+        var message = "revision " + failed + " failed"
+                + cause(release).map(cause -> ": " + cause).orElse("") + "; back on revision " + target;
+        var context = new PlanContext(now, ids, release.revision().author(), message, Optional.empty());
+        var planner = new RevisionPlanner(
+                PlanDraft.ofRevision(release.cluster(), release.stack(), new DeployOptions(true, true), context), born);
+        return new ReleaseUndo(
+                        planner,
+                        release,
+                        "rolled back to revision " + target + ": revision " + failed + " failed",
+                        false)
+                .plan();
+    }
+
+    /** Whether the service's tasks would not all reach its spec on their own. */
+    static boolean unfinished(Service live) {
+        return live.progress() instanceof Progress.Paused || live.canary().isPresent();
+    }
+
+    private Planned plan() {
+        var target = release.fallback().orElseThrow();
+        target.services().values().forEach(this::restore);
+        for (var live : planner.unplanned()) {
+            // The job of a release that failed later stays for its output.
+            if (!live.preDeploy()
+                    || requested
+                    || planner.draft.services.containsKey(planner.draft.shortName(live.name()))) {
+                remove(live);
+            }
+        }
+        var refusals = planner.check(target.number());
+        return refusals.isEmpty()
+                ? planner.restoring(release.stack(), target, Optional.empty())
+                : new Planned.Refused(refusals);
+    }
+
+    private void restore(SpecKey key) {
+        var counterpart = planner.counterpart(key);
+        if (counterpart.isEmpty()) {
+            boolean modeChanged = release.services()
+                    .anyMatch(live -> live.name().equals(state.spec(key).name()));
+            if (modeChanged || release.displaced(key)) {
+                planner.recreate(key, why);
+            }
+            return;
+        }
+        var live = counterpart.get();
+        var wanted = wanted(live, key);
+        if (wanted.equals(state.spec(live))
+                && !(unfinished(live)
+                        && (release.changes(live.id())
+                                || release.drives(live)
+                                || live.spec().equals(key)))) {
+            planner.keep(live, why, requested);
+        } else {
+            planner.rollBack(live, key, wanted, ownFailure(live).orElse(why), requested);
+        }
+        if (key.service().equals(live.id())) {
+            // The revision names the fallback's spec, so that manual changes still show as drift.
+            planner.draft.services.put(planner.draft.shortName(live.name()), key);
+        } else {
+            planner.inheritLogins(key.service(), live.id());
+        }
+    }
+
+    private ServiceSpec wanted(Service live, SpecKey key) {
+        var running = state.spec(live);
+        var before = state.spec(key);
+        if (!release.changes(live.id())) {
+            return running;
+        }
+        var released = release.key(live.id());
+        boolean scaled = released.map(its -> !its.equals(live.spec()) && Scaling.only(state.spec(its), running))
+                .orElseGet(() -> live.updatedAt().isAfter(release.revision().at()));
+        return scaled ? before.withMode(running.mode()) : before;
+    }
+
+    /** A failed service keeps its reason while it is removed, for clients that wait. */
+    private void remove(Service live) {
+        planner.remove(live, true);
+        var now = planner.draft.context().now();
+        ownFailure(live)
+                .ifPresent(reason -> planner.draft.changes.add(
+                        new Change.PutService(live.onTheWayOut(now).with(new Progress.RolledBack(reason, now)))));
+    }
+
+    private Optional<String> ownFailure(Service live) {
+        return Release.failure(live).filter(_ -> !requested).map(Progress.Paused::why);
+    }
+
+    private record Cause(Instant at, String text) {}
+
+    /** The service that failed last. In state stored by b0a0f09 it is rolling back already. */
+    private static Optional<String> cause(Release release) {
+        return release.revision().services().entrySet().stream()
+                .flatMap(entry -> release
+                        .service(entry.getValue().service())
+                        .flatMap(service -> cause("service " + entry.getKey() + ": ", service.progress()))
+                        .stream())
+                .max(Comparator.comparing(Cause::at))
+                .map(Cause::text);
+    }
+
+    private static Optional<Cause> cause(String prefix, Progress progress) {
+        return switch (progress) {
+            case Progress.Paused paused ->
+                Optional.of(new Cause(paused.at(), prefix + paused.why())).filter(_ -> !paused.asked());
+            case Progress.Rolling rolling -> rolling.why().map(why -> new Cause(rolling.startedAt(), prefix + why));
+            case Progress.RolledBack(var why, var at) -> Optional.of(new Cause(at, prefix + why));
+            case Progress.Settled _ -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,37 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Service;
+import io.stackctl.release.Claims;
+import java.util.List;
+
+/** Refuses a name or a published port that an unfinished release of a stack has reserved. */
+final class ReservationCheck {
+    private ReservationCheck() {}
+
+    static void check(PlanDraft draft) {
+        Claims.reserved(draft.state())
+                // A plan for the whole stack replaces that stack's release.
+                .filter(claim -> !(draft.hasFiles() && claim.stack().id().equals(draft.stackId())))
+                .forEach(claim -> draft.planned.stream()
+                        .filter(planned ->
+                                planned.moves() && !planned.after().id().equals(claim.service()))
+                        .forEach(planned -> check(draft, planned, claim)));
+    }
+
+    private static void check(PlanDraft draft, PlannedService planned, Claims.Reservation claim) {
+        if (planned.before().isEmpty()
+                && planned.spec().name().equals(claim.spec().name())) {
+            draft.refusals.add(reserved("the name \"" + claim.spec().name() + "\"", claim));
+        }
+        var alreadyHas = planned.before().map(Service::ports).orElse(List.of());
+        planned.spec().ports().stream()
+                .filter(port -> alreadyHas.stream().noneMatch(port::overlaps))
+                .filter(port -> claim.spec().ports().stream().anyMatch(other -> PortConflicts.clash(port, other)))
+                .forEach(port ->
+                        draft.refusals.add(reserved("port " + port.published().orElseThrow(), claim)));
+    }
+
+    private static Refusal reserved(String what, Claims.Reservation claim) {
+        return new Refusal.Reserved(what, claim.spec().name(), claim.stack().name(), claim.revision());
+    }
+}

@@ -1,0 +1,188 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Network;
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.ServiceLogins;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Plans services towards specs that are stored already: for a rollback, an abort, and the second half of a deploy with pre-deploy commands. Its
+ * plans pass the same {@link ServiceChecks} as a deploy's. A deploy checks names and references while it resolves the file; stored specs are
+ * resolved, so this class checks that what they name is still free or still exists.
+ */
+final class RevisionPlanner {
+    final PlanDraft draft;
+
+    private final ClusterState state;
+    private final Birth born;
+    private final Instant now;
+
+    /** {@code born}: tasks older than this do not count for the planned rollouts. */
+    RevisionPlanner(PlanDraft draft, Birth born) {
+        this.draft = draft;
+        this.state = draft.state();
+        this.born = born;
+        this.now = draft.context().now();
+    }
+
+    /** Moves the service back to a stored spec, or to a new version if {@code spec} differs from the stored one. */
+    void rollBack(Service live, SpecKey key, ServiceSpec spec, String why, boolean start) {
+        var running = state.spec(live);
+        boolean stored = key.service().equals(live.id()) && state.spec(key).equals(spec);
+        var back = live.back(stored ? key.version() : draft.nextVersion(live), rollback(spec, why), now)
+                .withPorts(ServicePlanner.ports(live, running, spec));
+        draft.put(PlannedService.changed(state, live, start ? back.started(back.progress(), now) : back, spec));
+        draft.steps.add(
+                start && live.stopped()
+                        ? Starts.step(state, live, running, spec)
+                        : new PlanStep.Change(
+                                Subject.of(live),
+                                SpecDiff.between(running, spec).fields(),
+                                Effects.of(state, live, running, spec)));
+    }
+
+    /** Leaves the spec as it is. {@code start}: a stopped service gets its tasks back. */
+    void keep(Service live, String why, boolean start) {
+        if (start && live.stopped()) {
+            var spec = state.spec(live);
+            draft.put(PlannedService.changed(state, live, live.started(rollback(spec, why), now), spec));
+            draft.steps.add(Starts.step(state, live, spec, spec));
+        } else {
+            draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
+        }
+    }
+
+    /** Creates a service that was removed again, with the registry credentials that it had. */
+    void recreate(SpecKey key, String why) {
+        var spec = state.spec(key);
+        var service = draft.newService(draft.newKey(), spec, rollback(spec, why));
+        draft.put(PlannedService.created(service, spec));
+        inheritLogins(key.service(), service.id());
+        draft.steps.add(
+                new PlanStep.Create(new Subject(ObjectKind.SERVICE, spec.name()), TaskCounts.wanted(state, spec)));
+    }
+
+    /** Both services have the same name, to which the credentials are sealed. The heir's own are newer, and stay. */
+    void inheritLogins(ServiceId from, ServiceId heir) {
+        state.logins().get(from).filter(_ -> !from.equals(heir)).ifPresent(known -> {
+            var registries = new TreeMap<>(known.registries());
+            state.logins().get(heir).ifPresent(own -> registries.putAll(own.registries()));
+            draft.changes.add(new Change.PutLogins(new ServiceLogins(heir, registries)));
+        });
+    }
+
+    /** The stack's service of the spec's name, which may have been recreated since. Empty if there is none, or its mode cannot become the spec's. */
+    Optional<Service> counterpart(SpecKey key) {
+        var spec = state.spec(key);
+        return state.services()
+                .get(key.service())
+                .filter(service -> !service.removing())
+                .or(() -> Owners.service(state, spec.name()))
+                .filter(service -> draft.owns(service.stack()) && !service.preDeploy())
+                .filter(service ->
+                        state.spec(service).mode().getClass().equals(spec.mode().getClass()));
+    }
+
+    /** The stack's services that the plan does not include. */
+    List<Service> unplanned() {
+        var planned = new TreeSet<ServiceId>();
+        draft.planned.forEach(service -> planned.add(service.after().id()));
+        return Owners.services(state, draft.stackId())
+                .filter(service -> !planned.contains(service.id()))
+                .toList();
+    }
+
+    /** {@code atOnce}: otherwise it is pruned when the revision has settled. */
+    void remove(Service live, boolean atOnce) {
+        if (atOnce) {
+            draft.changes.add(new Change.PutService(live.onTheWayOut(now)));
+        }
+        if (!live.preDeploy()) {
+            draft.steps.add(new PlanStep.Remove(
+                    Subject.of(live), (int) TaskCounts.live(state, live).count(), PlanStep.Remove.Reason.PRUNED));
+        }
+    }
+
+    /** Runs all checks and returns their refusals. {@code revision}: the one whose specs are planned. */
+    List<Refusal> check(long revision) {
+        var missing = new TreeSet<Subject>();
+        var after = state.with(draft.changes);
+        for (var planned : draft.planned) {
+            if (planned.before().isEmpty()) {
+                Owners.services(after)
+                        .filter(other -> other.name().equals(planned.spec().name())
+                                && !other.id().equals(planned.after().id()))
+                        .forEach(other -> draft.refuseName(Subject.of(other), other.stack()));
+            }
+            if (planned.moves()) {
+                missing.addAll(References.missing(state, planned.spec()));
+            }
+        }
+        missing.forEach(subject ->
+                draft.refusals.add(new Refusal.RevisionNeeds(draft.spec().name(), revision, subject)));
+        if (draft.refusals.isEmpty()) {
+            ServiceChecks.run(draft);
+        }
+        return List.copyOf(draft.refusals);
+    }
+
+    /** Adds the revision that restores {@code target} with the planned services, and returns the plan. */
+    Planned restoring(Stack stack, StackRevision target, Optional<StackRevision.OnFailure> onFailure) {
+        var context = draft.context();
+        long from = stack.current().map(StackRevision::number).orElse(0L);
+        var revision = new StackRevision(
+                from + 1,
+                now,
+                context.author(),
+                context.message(),
+                target.gitRevision(),
+                Optional.of(target.number()),
+                draft.services,
+                networks(target),
+                target.secrets().stream().filter(state.secrets()::contains).toList(),
+                target.configs().stream().filter(state.configs()::contains).toList(),
+                StackRevision.Result.ROLLING,
+                onFailure);
+        draft.changes.add(new Change.PutStack(Restoration.revised(stack, revision)));
+        return plan(from, from + 1);
+    }
+
+    Planned plan(long from, long to) {
+        draft.steps.sort(Comparator.comparing(PlanStep::subject));
+        return new Planned.Accepted(new StackPlan(
+                draft.spec().name(), "", from, to, draft.steps, List.of(), PlacementPreview.NOTHING, draft.changes));
+    }
+
+    /** Those of the old revision, and those that replaced one of them under its name. */
+    private List<NetworkId> networks(StackRevision target) {
+        var used = new TreeSet<String>();
+        target.services()
+                .values()
+                .forEach(key -> state.spec(key).networks().forEach(attachment -> used.add(attachment.network())));
+        return Owners.networks(state)
+                .filter(network -> draft.owns(network.stack()))
+                .filter(network -> target.networks().contains(network.id()) || used.contains(network.name()))
+                .map(Network::id)
+                .toList();
+    }
+
+    private Progress rollback(ServiceSpec spec, String why) {
+        return new Progress.Rolling(
+                Progress.Direction.BACK, now, born, TaskCounts.wanted(state, spec), Optional.of(why));
+    }
+}

@@ -1,0 +1,73 @@
+package io.stackctl.release;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.spec.ServiceSpec;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Who needs which spec, and with it that spec's name, published ports, networks, secrets and configs. */
+public final class Claims {
+    private Claims() {}
+
+    /**
+     * A spec that is not running yet, or not any more, and that an unfinished release may still have to run.
+     *
+     * @param revision the one that names the spec
+     */
+    public record Reservation(Stack stack, long revision, ServiceId service, ServiceSpec spec) {}
+
+    /** What revisions that wait for pre-deploy commands will run, and what undoing a release would restore. */
+    public static Stream<Reservation> reserved(ClusterState state) {
+        return state.stacks()
+                .values()
+                .flatMap(stack -> Release.of(state, stack).stream())
+                .filter(Release::undecided)
+                .flatMap(Claims::reserved);
+    }
+
+    private static Stream<Reservation> reserved(Release release) {
+        var waiting = Stream.of(release.revision()).filter(StackRevision::waits);
+        var fallback = release.fallback().filter(_ -> release.keepsFallbackReady()).stream();
+        return Stream.concat(waiting, fallback)
+                .flatMap(revision -> revision.services().values().stream()
+                        .filter(key -> release.changes(key.service()))
+                        .filter(key -> revision.waits()
+                                || release.service(key.service()).isPresent()
+                                || release.displaced(key))
+                        .map(key -> new Reservation(
+                                release.stack(),
+                                revision.number(),
+                                key.service(),
+                                release.cluster().spec(key))));
+    }
+
+    /**
+     * The specs that a service needs now: its own, those of its tasks that have not ended, and the previous one while a canary is held. A pre-deploy
+     * job that has ended needs nothing.
+     */
+    public static Stream<ServiceSpec> of(ClusterState state, Service service) {
+        var keys = new TreeSet<SpecKey>();
+        for (var task : state.tasks().of(service.id())) {
+            if (task.alive()) {
+                keys.add(task.spec());
+            }
+        }
+        if (!service.removing() && !isFinishedJob(service)) {
+            keys.add(service.spec());
+            service.previous()
+                    .filter(_ -> service.canary().isPresent())
+                    .ifPresent(version -> keys.add(new SpecKey(service.id(), version)));
+        }
+        return keys.stream().flatMap(key -> state.specs().get(key).stream());
+    }
+
+    public static boolean isFinishedJob(Service service) {
+        return service.preDeploy()
+                && (Release.succeeded(service) || Release.failure(service).isPresent());
+    }
+}

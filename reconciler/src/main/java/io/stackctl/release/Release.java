@@ -1,0 +1,188 @@
+package io.stackctl.release;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.ServiceSpec;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The current release of a stack. This is the only place that interprets the stored revisions, so a state of any log format has a release without
+ * a migration.
+ *
+ * @param revision the stack's current one; it names the spec that each service should reach
+ */
+public record Release(ClusterState cluster, Stack stack, StackRevision revision) {
+    /** Empty for a stack that is being removed or has no revision. */
+    public static Optional<Release> of(ClusterState cluster, Stack stack) {
+        return stack.current().filter(_ -> !stack.removing()).map(revision -> new Release(cluster, stack, revision));
+    }
+
+    /** Empty for a service that belongs to no stack. */
+    public static Optional<Release> of(ClusterState cluster, Service service) {
+        return service.stack().flatMap(cluster.stacks()::get).flatMap(stack -> of(cluster, stack));
+    }
+
+    public ReleaseState state() {
+        return switch (revision.result()) {
+            case SETTLED, SUPERSEDED -> ReleaseState.SETTLED;
+            case FAILED -> fallback().isPresent() ? ReleaseState.ROLLING_BACK : ReleaseState.FAILED;
+            case PAUSED -> services().allMatch(Release::restsOrHoldsCanary) ? ReleaseState.CANARY : ReleaseState.PAUSED;
+            case ROLLING -> {
+                if (revision.waits()) {
+                    yield ReleaseState.PREPARING;
+                }
+                yield revision.restores().isPresent() && services().anyMatch(Release::rollsBack)
+                        ? ReleaseState.ROLLING_BACK
+                        : ReleaseState.ROLLING;
+            }
+        };
+    }
+
+    public Transition on(ReleaseOperation operation) {
+        return operation.in(state());
+    }
+
+    /** Whether the revision is neither settled nor failed. */
+    public boolean undecided() {
+        return revision.result() == StackRevision.Result.ROLLING || revision.result() == StackRevision.Result.PAUSED;
+    }
+
+    /** The revision that undoing the release restores: the last one that settled. */
+    public Optional<StackRevision> fallback() {
+        return stack.settledBefore();
+    }
+
+    /** The spec that the revision names for the service. */
+    public Optional<SpecKey> key(ServiceId service) {
+        return key(revision, service);
+    }
+
+    public static Optional<SpecKey> key(StackRevision revision, ServiceId service) {
+        return revision.services().values().stream()
+                .filter(key -> key.service().equals(service))
+                .findFirst();
+    }
+
+    /** Whether the service differs between the fallback and this revision: the release creates, updates or prunes it. */
+    public boolean changes(ServiceId service) {
+        return fallback()
+                .map(before -> !key(before, service).equals(key(service)))
+                .orElse(true);
+    }
+
+    /** Whether the service's rollout is the release's: it then has the release's failure action, and its failure is that of the release. */
+    public boolean drives(Service service) {
+        return undecided()
+                && key(service.id())
+                        .filter(key -> key.equals(service.spec())
+                                || (!revision.waits()
+                                        && changes(service.id())
+                                        && cluster.spec(service).keepsTasksOf(cluster.spec(key))))
+                        .isPresent();
+    }
+
+    /** The failure action for a service that the release {@link #drives}. */
+    public Rollout.OnFailure onFailure(ServiceSpec spec) {
+        // A dependency that fails ends the preparation, so it must not roll back on its own.
+        return revision.waits() ? Rollout.OnFailure.PAUSE : requestedAction(spec);
+    }
+
+    private Rollout.OnFailure requestedAction(ServiceSpec spec) {
+        return revision.onFailure()
+                .map(asked -> switch (asked) {
+                    case ROLLBACK -> Rollout.OnFailure.ROLLBACK;
+                    case PAUSE -> Rollout.OnFailure.PAUSE;
+                    case KEEP -> Rollout.OnFailure.CONTINUE;
+                })
+                .orElse(spec.update().onFailure());
+    }
+
+    /** Whether the operator counts on being able to undo the release: it has a canary, or a failure rolls it back. */
+    boolean keepsFallbackReady() {
+        return undecided()
+                && (services().anyMatch(service -> service.canary().isPresent())
+                        || revision.rest().flatMap(StackRevision.Rest::canary).isPresent()
+                        || revision.services().values().stream()
+                                .anyMatch(key -> requestedAction(cluster.spec(key)) == Rollout.OnFailure.ROLLBACK));
+    }
+
+    /** The services of the revision that exist. */
+    public Stream<Service> services() {
+        return revision.services().values().stream().flatMap(key -> service(key.service()).stream());
+    }
+
+    /** Empty if the service does not exist yet, or is being removed. */
+    public Optional<Service> service(ServiceId id) {
+        return cluster.services().get(id).filter(service -> !service.removing());
+    }
+
+    /** Everything that the stack owns and that is not being removed, including pre-deploy jobs and services that wait to be pruned. */
+    public Stream<Service> owned() {
+        var owner = Optional.of(stack.id());
+        return cluster.services()
+                .values()
+                .filter(service -> !service.removing() && service.stack().equals(owner));
+    }
+
+    /** The jobs of the last deploy's pre-deploy commands. They stay for their output until the next deploy. */
+    public Stream<Service> jobs() {
+        return owned().filter(Service::preDeploy);
+    }
+
+    public static boolean succeeded(Service job) {
+        return job.progress() instanceof Progress.Settled && !job.stopped();
+    }
+
+    /** Why the service's rollout failed; empty if it did not, or was paused on request. */
+    public static Optional<Progress.Paused> failure(Service service) {
+        return service.progress() instanceof Progress.Paused paused && !paused.asked()
+                ? Optional.of(paused)
+                : Optional.empty();
+    }
+
+    /**
+     * Whether the fallback's service was removed early, because a later revision gave its published port to another service. Undoing the release
+     * recreates such a service, but not one that an operator removed.
+     */
+    public boolean displaced(SpecKey key) {
+        var ports = cluster.spec(key).ports();
+        if (ports.isEmpty() || service(key.service()).isPresent()) {
+            return false;
+        }
+        var name = cluster.spec(key).name();
+        var before = fallback().orElseThrow();
+        for (var next : stack.revisions()) {
+            if (next.number() <= before.number()) {
+                continue;
+            }
+            if (next.services().values().stream()
+                    .noneMatch(other -> cluster.spec(other).name().equals(name))) {
+                var earlier = before.services().values();
+                // With --keep, the revision that took the port may be gone.
+                return next.number() > before.number() + 1
+                        || next.services().values().stream()
+                                .filter(other -> !earlier.contains(other))
+                                .flatMap(other -> cluster.spec(other).ports().stream())
+                                .anyMatch(taken -> ports.stream().anyMatch(taken::overlaps));
+            }
+            before = next;
+        }
+        return false;
+    }
+
+    private static boolean restsOrHoldsCanary(Service service) {
+        return !(service.progress() instanceof Progress.Paused paused)
+                || (paused.asked() && service.canary().isPresent());
+    }
+
+    private static boolean rollsBack(Service service) {
+        return service.progress() instanceof Progress.Rolling rolling && rolling.direction() == Progress.Direction.BACK;
+    }
+}

@@ -1,0 +1,59 @@
+package io.stackctl.release;
+
+import static io.stackctl.release.Transition.APPLY;
+import static io.stackctl.release.Transition.BEGIN;
+import static io.stackctl.release.Transition.CANCEL;
+import static io.stackctl.release.Transition.JOIN;
+import static io.stackctl.release.Transition.OVERLAY;
+import static io.stackctl.release.Transition.REFUSE;
+import static io.stackctl.release.Transition.RESTORE;
+import static io.stackctl.release.Transition.SUPERSEDE;
+import static io.stackctl.release.Transition.UNDO;
+
+/**
+ * Every operation on a stack, with its transition in each state of the release. Both APIs use this table, and a test compares the manual with it.
+ * The four open states after {@link ReleaseState#PREPARING} share their transitions.
+ */
+public enum ReleaseOperation {
+    /** Also each call of {@code docker stack deploy}. */
+    DEPLOY(REFUSE, SUPERSEDE, BEGIN),
+    PROMOTE(REFUSE, APPLY, APPLY),
+    ABORT(CANCEL, UNDO, REFUSE),
+    ROLLBACK(CANCEL, UNDO, RESTORE),
+    ROLLBACK_TO(RESTORE, RESTORE, RESTORE),
+    PAUSE_OR_RESUME(APPLY, APPLY, APPLY),
+    STOP_OR_START(APPLY, APPLY, APPLY),
+    SCALE(OVERLAY, OVERLAY, APPLY),
+    /** An update or rollback of one service that the release {@linkplain Release#changes changes}. */
+    UPDATE_CHANGED_SERVICE(REFUSE, JOIN, APPLY),
+    REMOVE_CHANGED_SERVICE(CANCEL, JOIN, APPLY),
+    /** An update, rollback or removal of any other service. */
+    EDIT_OTHER_SERVICE(APPLY, APPLY, APPLY),
+    /** An update, scale, rollback, stop or pause of the job that runs a pre-deploy command. */
+    EDIT_PRE_DEPLOY(REFUSE, REFUSE, REFUSE),
+    /** The removal of that job before it has succeeded. */
+    REMOVE_PRE_DEPLOY(CANCEL, APPLY, APPLY),
+    RUN(APPLY, APPLY, APPLY),
+    /** Of a network, secret or config; {@link Claims} decides whether it is in use. */
+    REMOVE_OBJECT(APPLY, APPLY, APPLY),
+    DRAIN_OR_REBALANCE(APPLY, APPLY, APPLY),
+    REMOVE_STACK(APPLY, APPLY, APPLY);
+
+    private final Transition preparing;
+    private final Transition open;
+    private final Transition ended;
+
+    ReleaseOperation(Transition preparing, Transition open, Transition ended) {
+        this.preparing = preparing;
+        this.open = open;
+        this.ended = ended;
+    }
+
+    public Transition in(ReleaseState state) {
+        return switch (state) {
+            case PREPARING -> preparing;
+            case ROLLING, CANARY, PAUSED, ROLLING_BACK -> open;
+            case SETTLED, FAILED -> ended;
+        };
+    }
+}

@@ -1,0 +1,23 @@
+package io.stackctl.release;
+
+/** What an operation does to a release. */
+public enum Transition {
+    /** A new release begins. */
+    BEGIN,
+    /** A new release begins, and the unfinished one is abandoned. */
+    SUPERSEDE,
+    /** The release ends before it has changed a service; the stack is as it was before the deploy. */
+    CANCEL,
+    /** The services that the release changed return to the last settled revision. */
+    UNDO,
+    /** Every service returns to a kept revision, whatever was changed manually. */
+    RESTORE,
+    /** The change becomes part of the release, as a new revision that inherits its failure action. */
+    JOIN,
+    /** The replica count is applied, and stays however the release ends. */
+    OVERLAY,
+    /** The operation is applied, and the release continues. */
+    APPLY,
+    /** Nothing changes. */
+    REFUSE
+}
