@@ -331,7 +331,7 @@ final class Agent {
     }
 
     private String image(TaskKey key) {
-        return spec(key).map(spec -> spec.container().image()).orElse("good");
+        return spec(key).map(Images::behaviour).orElse("good");
     }
 
     private Optional<ServiceSpec> spec(TaskKey key) {

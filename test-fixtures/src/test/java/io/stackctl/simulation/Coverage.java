@@ -3,16 +3,33 @@ package io.stackctl.simulation;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 
 /** How often each fault happened, over all scenarios of a run. */
 final class Coverage {
     private final Map<Fault, AtomicLong> counts = new EnumMap<>(Fault.class);
 
+    private final Map<String, LongAdder> named = new ConcurrentHashMap<>();
+
     Coverage() {
         for (var fault : Fault.values()) {
             counts.put(fault, new AtomicLong());
         }
+    }
+
+    /** Counts an operator's command or its outcome. */
+    void count(String what) {
+        named.computeIfAbsent(what, _ -> new LongAdder()).increment();
+    }
+
+    SortedMap<String, Long> counted() {
+        var all = new TreeMap<String, Long>();
+        named.forEach((what, count) -> all.put(what, count.sum()));
+        return all;
     }
 
     void hit(Fault fault) {

@@ -1,8 +1,26 @@
 package io.stackctl.simulation;
 
+import io.stackctl.spec.ServiceSpec;
+
 /** What a container does is written in the name of its image. */
 final class Images {
+    /** A command whose one argument replaces the image's name. */
+    static final String COMMAND = "behave";
+
     private Images() {}
+
+    /** The name that decides how containers of the spec behave. */
+    static String behaviour(ServiceSpec spec) {
+        var arguments = spec.container().command().arguments();
+        return arguments.size() == 2 && arguments.getFirst().equals(COMMAND)
+                ? arguments.getLast()
+                : name(spec.container().image());
+    }
+
+    /** Without the registry. */
+    static String name(String image) {
+        return image.substring(image.indexOf('/') + 1);
+    }
 
     static boolean rejects(String image) {
         return image.startsWith("missing");

@@ -32,6 +32,9 @@ final class Leader {
 
     private record Report(NodeId node, TaskKey task, Phase phase) {}
 
+    /** Whether invariants see each change of a task. */
+    boolean traced = true;
+
     private final World world;
     private final Optional<PlantedBug> bug;
     private final boolean looksTwice;
@@ -92,6 +95,11 @@ final class Leader {
     /** The state with what was asked for and is not in the log yet. */
     ClusterState asked() {
         return world.state.with(requests);
+    }
+
+    /** For a world that begins with stored state, whose ids came from the same sequence. */
+    void skipIds() {
+        lastId += 10_000;
     }
 
     String newId() {
@@ -185,6 +193,9 @@ final class Leader {
         if (bug.isPresent()) {
             return bug.get().tick(state, observed, this::newId, this::compare);
         }
+        if (!traced) {
+            return Reconciler.tick(state, observed, this::newId, memo);
+        }
         var tick = looksTwice
                 ? compared(state, observed)
                 : StageTrace.tick(state, observed, this::newId, memo, this::compare);
@@ -220,7 +231,7 @@ final class Leader {
     /** Shows what one component did to each task. */
     @SuppressWarnings("ReferenceEquality") // Untouched tables are the same object.
     private void compare(String who, ClusterState before, ClusterState after) {
-        if (before.tasks() == after.tasks()) {
+        if (!traced || before.tasks() == after.tasks()) {
             return;
         }
         after.tasks().byService().forEach((service, tasks) -> {

@@ -56,7 +56,7 @@ class SimulationTest {
         });
     }
 
-    private static LongStream seeds() {
+    static LongStream seeds() {
         var one = Optional.ofNullable(Long.getLong("simulation.seed"));
         long first = Long.getLong("simulation.first", 0);
         return one.map(LongStream::of)

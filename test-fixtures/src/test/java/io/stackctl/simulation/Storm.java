@@ -15,17 +15,27 @@ import java.util.Optional;
 /** Faults and changes of mind at random times, until a given time; then everything is put right again. */
 final class Storm {
     private final World world;
-    private final Requests requests;
-    private final SpecPool specs;
+    private final Optional<User> user;
     private final Instant end;
     /** What each node has, once one has lost it. */
     private Optional<Node.Engine> engine = Optional.empty();
 
+    /** Changes services in the middle of the faults. */
+    private record User(Requests requests, SpecPool specs) {}
+
     Storm(World world, Requests requests, SpecPool specs, Instant end) {
+        this(world, Optional.of(new User(requests, specs)), end);
+    }
+
+    private Storm(World world, Optional<User> user, Instant end) {
         this.world = world;
-        this.requests = requests;
-        this.specs = specs;
+        this.user = user;
         this.end = end;
+    }
+
+    /** For worlds whose services an {@link Operator} changes. */
+    static Storm ofFaults(World world, Instant end) {
+        return new Storm(world, Optional.empty(), end);
     }
 
     void begin() {
@@ -49,9 +59,9 @@ final class Storm {
             case 0, 1 -> world.leader.change();
             case 2, 3 -> loseNode();
             case 4 -> availability();
-            case 5, 6 -> redeploy();
-            case 7 -> scale();
-            case 8 -> removeOrRecreate();
+            case 5, 6 -> user.ifPresent(it -> redeploy(it.requests(), it.specs()));
+            case 7 -> user.ifPresent(it -> scale(it.requests(), it.specs()));
+            case 8 -> user.ifPresent(it -> removeOrRecreate(it.requests(), it.specs()));
             case 9 -> killDaemon();
             case 10 -> loseEngine();
             default -> removeNode();
@@ -188,11 +198,11 @@ final class Storm {
         world.leader.request(new Change.PutNode(node.with(next, world.now)));
     }
 
-    private void redeploy() {
+    private void redeploy(Requests requests, SpecPool specs) {
         world.service(specs.anyName()).ifPresent(service -> requests.deploy(specs.changed(world.state.spec(service))));
     }
 
-    private void scale() {
+    private void scale(Requests requests, SpecPool specs) {
         world.service(specs.anyName()).ifPresent(service -> {
             var spec = world.state.spec(service);
             if (spec.mode() instanceof Mode.Replicated) {
@@ -206,7 +216,7 @@ final class Storm {
         });
     }
 
-    private void removeOrRecreate() {
+    private void removeOrRecreate(Requests requests, SpecPool specs) {
         var name = specs.anyName();
         world.service(name).ifPresentOrElse(requests::remove, () -> requests.deploy(specs.first(name)));
     }

@@ -13,6 +13,7 @@ import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Pace;
+import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
@@ -138,6 +139,29 @@ final class Twisted {
                 spec.endpointMode(),
                 pace,
                 dependencies,
+                spec.forceUpdate(),
+                spec.preDeploy(),
+                spec.schedule());
+    }
+
+    static ServiceSpec withPort(ServiceSpec spec, int published) {
+        var port = new PortSpec(
+                80, Optional.of(published), PortSpec.Protocol.TCP, PortSpec.PublishMode.INGRESS, Optional.empty());
+        return new ServiceSpec(
+                spec.name(),
+                spec.labels(),
+                spec.container(),
+                spec.mode(),
+                spec.resources(),
+                spec.restart(),
+                spec.update(),
+                spec.rollback(),
+                spec.placement(),
+                spec.networks(),
+                List.of(port),
+                spec.endpointMode(),
+                spec.pace(),
+                spec.dependencies(),
                 spec.forceUpdate(),
                 spec.preDeploy(),
                 spec.schedule());

@@ -67,6 +67,22 @@ final class World {
         invariants = Invariants.of(seed);
     }
 
+    /** With these invariants alone. {@code traced}: they see what each stage of the reconciler did, which is slower. */
+    World(long seed, Coverage coverage, List<Invariant> invariants, boolean traced) {
+        random = new SplittableRandom(seed);
+        this.coverage = coverage;
+        this.bug = Optional.empty();
+        this.invariants = invariants;
+        leader = new Leader(this, bug, traced);
+        leader.traced = traced;
+    }
+
+    /** Lets the leader take what was requested, and then lets that much time pass. */
+    void settle(Duration time) {
+        at(now, () -> {});
+        runUntil(now.plus(time));
+    }
+
     /** What the tool makes of what it was told. */
     StackStatus seen(StackStatus told) {
         return bug.map(planted -> planted.seen(told)).orElse(told);

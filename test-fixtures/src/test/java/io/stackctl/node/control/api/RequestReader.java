@@ -1,0 +1,48 @@
+package io.stackctl.node.control.api;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.control.request.ServiceRequests;
+import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.proto.CreateServiceRequest;
+import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.UpdateServiceRequest;
+import java.util.List;
+import java.util.Optional;
+
+/** Decodes client messages and seals their secrets and credentials as a manager does, for tests in other packages. */
+public final class RequestReader {
+    private static final ImageDigests NO_REGISTRY = new ImageDigests((_, _) -> Optional.empty());
+
+    private RequestReader() {}
+
+    public static StackRequests.Deploy read(DeployRequest message, ClusterState state) {
+        return decoded(() -> DeployRequests.read(message, state, NO_REGISTRY).request());
+    }
+
+    public static ServiceRequests.Create read(CreateServiceRequest message, ClusterState state) {
+        return decoded(() -> ServiceMessages.read(message, state, NO_REGISTRY).request());
+    }
+
+    public static ServiceRequests.Update read(UpdateServiceRequest message, ClusterState state) {
+        return decoded(() -> ServiceMessages.read(message, state, NO_REGISTRY).request());
+    }
+
+    /** The warnings that the client receives. */
+    public static List<String> warnings(ServiceRequests.Done done) {
+        return ServiceMessages.reply(done, Optional.empty(), UncheckedImages.NONE)
+                .getWarningsList();
+    }
+
+    private interface Decoding<T> {
+        T run() throws DecodeException;
+    }
+
+    private static <T> T decoded(Decoding<T> decoding) {
+        try {
+            return decoding.run();
+        } catch (DecodeException e) {
+            throw new IllegalArgumentException("the manager does not accept the message", e);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.stackctl.simulation;
+
+import com.google.protobuf.ByteString;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Service;
+import io.stackctl.node.control.api.RequestReader;
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.request.ContentRequests;
+import io.stackctl.node.control.request.ServiceRequests;
+import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.plan.Planned;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.StackCodec;
+import io.stackctl.wire.proto.CreateServiceRequest;
+import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.NamedContentMessage;
+import io.stackctl.wire.proto.PairMessage;
+import io.stackctl.wire.proto.ResolveImageMessage;
+import io.stackctl.wire.proto.ServiceConductMessage;
+import io.stackctl.wire.proto.UpdateServiceRequest;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs a manager's real request handlers, from the client's message on, against the simulated cluster. */
+final class Handlers {
+    static final String CREDENTIALS = "c2VjcmV0";
+
+    private static final List<PairMessage> REGISTRY_AUTH = List.of(Pairs.message(ServiceFile.REGISTRY, CREDENTIALS));
+
+    private final World world;
+    private String refusal = "";
+    private int requests;
+
+    Handlers(World world) {
+        this.world = world;
+    }
+
+    RequestId id() {
+        return new RequestId("r" + ++requests);
+    }
+
+    /** Why the last request was refused. */
+    String refusal() {
+        return refusal;
+    }
+
+    /**
+     * Plans the request and queues its changes for the leader's next turn.
+     *
+     * @return the reply; empty when the request was refused
+     */
+    <T> Optional<T> ask(Request<T> request) {
+        switch (request.plan(world.leader.asked(), new Request.Context(world.now, world.leader::newId))) {
+            case Request.Planned.Refused<T>(var why) -> {
+                refusal = why.sentence();
+                return Optional.empty();
+            }
+            case Request.Planned.Accepted<T>(var changes, var reply) -> {
+                world.leader.request(changes.toArray(Change[]::new));
+                return Optional.of(reply.apply(world.state.revision().next()));
+            }
+        }
+    }
+
+    /** Whether the one object of the request was removed. A refusal must leave the state as it was. */
+    boolean remove(Request<List<ContentRequests.Removal>> request) {
+        var before = world.leader.asked();
+        var error = ask(request).map(removals -> removals.getFirst().error()).orElse(Optional.of(refusal));
+        error.ifPresent(why -> {
+            refusal = why;
+            Violation.unless(before.equals(world.leader.asked()), "a refused removal changed the state: %s", why);
+        });
+        return error.isEmpty();
+    }
+
+    Optional<StackRequests.Deployed> deploy(OperatorCommand.Deploy deploy) {
+        var file = deploy.file();
+        var message = DeployRequest.newBuilder()
+                .setRequestId(id().value())
+                .setStack(SpecCodec.toMessage(file.spec()))
+                .setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_ALWAYS)
+                .setPrune(deploy.prune())
+                .setAllowPending(deploy.allowPending())
+                .setCanary(deploy.canary())
+                .setKeep(deploy.keep())
+                .setOnFailure(StackCodec.toMessage(deploy.onFailure()))
+                .addAllRegistryAuth(REGISTRY_AUTH)
+                .addSecretContents(NamedContentMessage.newBuilder()
+                        .setName(file.secret())
+                        .setContent(ByteString.copyFromUtf8("password " + file.password())));
+        var state = world.leader.asked();
+        if (deploy.reviewed()
+                && RequestReader.read(message.build(), state).preview(state) instanceof Planned.Accepted(var plan)) {
+            var deployed = ask(RequestReader.read(message.setPlanId(plan.id()).build(), state));
+            Violation.unless(deployed.isPresent(), "the plan that diff showed is refused: %s", refusal);
+            return deployed;
+        }
+        return ask(RequestReader.read(message.build(), state));
+    }
+
+    ServiceRequests.Create create(ServiceSpec spec, boolean withCredentials) {
+        var message = CreateServiceRequest.newBuilder()
+                .setRequestId(id().value())
+                .setSpec(SpecCodec.toMessage(spec))
+                .setConduct(conduct(withCredentials));
+        return RequestReader.read(message.build(), world.leader.asked());
+    }
+
+    /** {@code start}: also starts a stopped service, as {@code service scale} does. */
+    ServiceRequests.Update update(Service live, ServiceSpec spec, boolean start) {
+        var message = UpdateServiceRequest.newBuilder()
+                .setRequestId(id().value())
+                .setServiceId(live.id().value())
+                .setVersion(live.version().value())
+                .setSpec(SpecCodec.toMessage(spec))
+                .setConduct(conduct(true).setStart(start));
+        return RequestReader.read(message.build(), world.leader.asked());
+    }
+
+    private static ServiceConductMessage.Builder conduct(boolean withCredentials) {
+        return ServiceConductMessage.newBuilder().addAllRegistryAuth(withCredentials ? REGISTRY_AUTH : List.of());
+    }
+}

@@ -1,0 +1,75 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.spec.Mode;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The manual changes to one stack's services that were accepted and that no later command has overridden. */
+final class ManualChanges {
+    private static final String ROLLED_BACK = "update rolled back due to";
+
+    final SortedMap<String, Integer> replicas = new TreeMap<>();
+    final SortedMap<String, String> images = new TreeMap<>();
+    final SortedSet<String> stopped = new TreeSet<>();
+    final SortedSet<String> removed = new TreeSet<>();
+
+    /** Services that were ever changed manually: a rollback need not bring them to a file's version. */
+    final SortedSet<String> everChanged = new TreeSet<>();
+
+    /** The operator asked for something else for the service. */
+    void override(String service) {
+        replicas.remove(service);
+        images.remove(service);
+        stopped.remove(service);
+        removed.remove(service);
+    }
+
+    void overrideAll() {
+        replicas.clear();
+        images.clear();
+        stopped.clear();
+        removed.clear();
+    }
+
+    void check(World world) {
+        for (var name : removed) {
+            Violation.unless(
+                    world.service(name).filter(service -> !service.preDeploy()).isEmpty(),
+                    "removed service %s came back",
+                    name);
+        }
+        for (var name : stopped) {
+            Violation.unless(world.service(name).map(Service::stopped).orElse(true), "stop of %s was undone", name);
+        }
+        for (var name : List.copyOf(images.keySet())) {
+            world.service(name).ifPresent(service -> checkImage(world, service));
+        }
+        replicas.forEach((name, count) -> world.service(name)
+                .ifPresent(service -> Violation.unless(
+                        world.state.spec(service).mode().equals(new Mode.Replicated(count)),
+                        "scale of %s to %s was undone",
+                        name,
+                        count)));
+    }
+
+    /** An update whose own tasks fail is rolled back if its spec says so, and the command reports that. */
+    private void checkImage(World world, Service service) {
+        var spec = world.state.spec(service);
+        if (spec.container().image().equals(images.get(service.name()))) {
+            return;
+        }
+        var why = switch (service.progress()) {
+            case Progress.Rolling rolling -> rolling.why().orElse("");
+            case Progress.RolledBack back -> back.why();
+            case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK ? ROLLED_BACK : "";
+            case Progress.Settled _ -> "";
+        };
+        Violation.unless(why.startsWith(ROLLED_BACK), "update of %s was undone", service.name());
+        images.remove(service.name());
+    }
+}

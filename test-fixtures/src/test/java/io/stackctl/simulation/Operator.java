@@ -1,0 +1,237 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.node.control.api.RequestReader;
+import io.stackctl.node.control.request.ContentRequests;
+import io.stackctl.node.control.request.Lookup;
+import io.stackctl.node.control.request.NetworkRequests;
+import io.stackctl.node.control.request.NodeRequests;
+import io.stackctl.node.control.request.OperateServices;
+import io.stackctl.node.control.request.RebalanceServices;
+import io.stackctl.node.control.request.ServiceRequests;
+import io.stackctl.node.control.request.StackRequests;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.view.StackPhase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Carries out commands as the CLI does, and tells the model of each stack what was accepted. */
+final class Operator {
+    private final World world;
+    private final Handlers handlers;
+    private final DockerCalls docker;
+    private final Map<String, StackModel> models = new TreeMap<>();
+    private int runs;
+
+    Operator(World world) {
+        this.world = world;
+        handlers = new Handlers(world);
+        docker = new DockerCalls(world, handlers);
+        for (var stack : OperatorScript.STACKS) {
+            var model = new StackModel(world, stack);
+            models.put(stack, model);
+            world.invariants.add(model);
+        }
+    }
+
+    /** Why the last command was refused. */
+    String refusal() {
+        return handlers.refusal();
+    }
+
+    /** How the last wait for the stack ended; empty while it goes on. */
+    Optional<Verdict> verdict(String stack) {
+        return model(stack).verdict;
+    }
+
+    /** Returns whether the command was accepted. */
+    boolean run(OperatorCommand command) {
+        boolean accepted = switch (command) {
+            case OperatorCommand.Wait(int millis) -> done(() -> world.settle(Duration.ofMillis(millis)));
+            case OperatorCommand.Deploy deploy -> deploy(deploy);
+            case OperatorCommand.DockerDeploy(var file, var prune) ->
+                done(() -> {
+                    model(file.stack()).dockerDeploy();
+                    docker.deploy(file, prune);
+                });
+            case OperatorCommand.Abort(var stack) -> isOpen(stack) && rollback(stack, 0);
+            case OperatorCommand.Rollback(var stack, int to) -> rollback(stack, to);
+            case OperatorCommand.Operate(var operation, var stack, var service) -> operate(operation, stack, service);
+            case OperatorCommand.Scale(var stack, var service, int replicas) ->
+                with(stack, service, live -> scale(stack, live, replicas));
+            case OperatorCommand.Update update -> with(update.stack(), update.service(), live -> update(update, live));
+            case OperatorCommand.RollbackService(var stack, var service) ->
+                with(stack, service, live -> rollback(stack, live));
+            case OperatorCommand.RemoveService(var stack, var service, var viaDocker) ->
+                with(stack, service, live -> remove(stack, live, viaDocker));
+            case OperatorCommand.Run(var stack, var service, var behaviour) ->
+                with(stack, service, live -> runOnce(live, behaviour));
+            case OperatorCommand.RemoveStack(var stack, var viaDocker) -> done(() -> remove(stack, viaDocker));
+            case OperatorCommand.CreateObject(var kind, var name) -> create(kind, name);
+            case OperatorCommand.RemoveObject(var kind, var name) ->
+                handlers.remove(
+                        kind == ObjectKind.NETWORK
+                                ? new NetworkRequests.Remove(handlers.id(), List.of(name))
+                                : new ContentRequests.Remove(handlers.id(), kind, List.of(name)));
+            case OperatorCommand.Drain(int node, var drain) -> drain(node, drain);
+            case OperatorCommand.Rebalance _ ->
+                handlers.ask(new RebalanceServices(handlers.id(), List.of(), false))
+                        .isPresent();
+            case OperatorCommand.ChangeLeader _ -> done(world.leader::change);
+            case OperatorCommand.Faults(int seconds) ->
+                done(() -> Storm.ofFaults(world, world.now.plusSeconds(seconds)).begin());
+        };
+        world.coverage.count(command.getClass().getSimpleName() + (accepted ? "" : " refused"));
+        if (!(command instanceof OperatorCommand.Wait)) {
+            world.settle(Duration.ofMillis(100));
+        }
+        return accepted;
+    }
+
+    private static boolean done(Runnable action) {
+        action.run();
+        return true;
+    }
+
+    private StackModel model(String stack) {
+        return Objects.requireNonNull(models.get(stack));
+    }
+
+    private boolean with(String stack, String service, Predicate<Service> action) {
+        return Lookup.named(world.leader.asked(), stack + "_" + service)
+                .filter(action)
+                .isPresent();
+    }
+
+    private boolean deploy(OperatorCommand.Deploy deploy) {
+        var model = model(deploy.file().stack());
+        var deployed = handlers.deploy(deploy);
+        deployed.ifPresentOrElse(
+                reply -> model.deployed(deploy, reply.plan().orElseThrow()), () -> model.refused(handlers.refusal()));
+        return deployed.isPresent();
+    }
+
+    private boolean isOpen(String stack) {
+        return StackPhase.find(world.leader.asked(), stack, false)
+                .flatMap(Stack::current)
+                .filter(revision -> revision.result() == StackRevision.Result.ROLLING
+                        || revision.result() == StackRevision.Result.PAUSED)
+                .isPresent();
+    }
+
+    private boolean rollback(String stack, int to) {
+        boolean aborts = to == 0 && isOpen(stack);
+        var begun = handlers.ask(new StackRequests.Rollback(
+                handlers.id(), stack, Optional.of((long) to).filter(_ -> to > 0), "", ""));
+        begun.ifPresent(reply -> model(stack).rolledBack(reply.plan().orElseThrow(), aborts));
+        return begun.isPresent();
+    }
+
+    private boolean operate(Operation operation, String stack, String service) {
+        var name = service.isEmpty() ? stack : stack + "_" + service;
+        var done = handlers.ask(new OperateServices(handlers.id(), operation, List.of(name)));
+        done.ifPresent(reply -> model(stack).operated(operation, reply.changed().orElseThrow(), service.isEmpty()));
+        return done.isPresent();
+    }
+
+    private boolean scale(String stack, Service live, int replicas) {
+        var spec = world.leader.asked().spec(live);
+        if (!(spec.mode() instanceof Mode.Replicated)) {
+            return false;
+        }
+        var done = handlers.ask(handlers.update(live, spec.withMode(new Mode.Replicated(replicas)), true));
+        done.ifPresent(_ -> model(stack).scaled(live, replicas, !spec.mode().equals(new Mode.Replicated(replicas))));
+        return done.isPresent();
+    }
+
+    private boolean update(OperatorCommand.Update update, Service live) {
+        var running = world.leader.asked().spec(live);
+        var spec = running.withContainer(running.container().withImage(update.image()));
+        var done = handlers.ask(
+                handlers.update(live, update.port() == 0 ? spec : Twisted.withPort(spec, update.port()), false));
+        done.ifPresent(reply -> model(update.stack())
+                .updated(live, update.image(), !RequestReader.warnings(reply).isEmpty()));
+        return done.isPresent();
+    }
+
+    private boolean rollback(String stack, Service live) {
+        var done = handlers.ask(new ServiceRequests.Rollback(handlers.id(), live.name()));
+        done.ifPresent(reply -> model(stack)
+                .serviceRolledBack(live, !RequestReader.warnings(reply).isEmpty()));
+        return done.isPresent();
+    }
+
+    private boolean remove(String stack, Service live, boolean viaDocker) {
+        boolean removed = viaDocker
+                ? docker.remove(live)
+                : handlers.remove(new ServiceRequests.Remove(handlers.id(), List.of(live.name())));
+        if (removed) {
+            model(stack).removed(live);
+        }
+        return removed;
+    }
+
+    private boolean runOnce(Service live, String behaviour) {
+        var spec = world.leader.asked().spec(live);
+        var command = RunOnce.arguments(spec.container().command(), List.of(Images.COMMAND, behaviour));
+        var name = live.name().substring(0, Math.min(live.name().length(), 50)) + StackModel.RUN + ++runs;
+        return handlers.ask(handlers.create(RunOnce.like(spec, name, command, new Mode.Replicated(1)), false))
+                .isPresent();
+    }
+
+    private void remove(String stack, boolean viaDocker) {
+        model(stack).forget();
+        if (viaDocker) {
+            docker.removeStack(stack);
+        } else {
+            var removed = handlers.ask(new StackRequests.Remove(handlers.id(), List.of(stack)));
+            Violation.unless(removed.isPresent(), "rm is refused: %s", handlers.refusal());
+        }
+    }
+
+    private boolean create(ObjectKind kind, String name) {
+        var network =
+                new NetworkSpec(name, "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of());
+        return handlers.ask(
+                        kind == ObjectKind.NETWORK
+                                ? new NetworkRequests.Create(handlers.id(), network)
+                                : new ContentRequests.Create(
+                                        handlers.id(),
+                                        kind,
+                                        name,
+                                        Immutable.emptyMap(),
+                                        Bytes.of(new byte[] {1}),
+                                        Optional.empty()))
+                .isPresent();
+    }
+
+    private boolean drain(int node, boolean drain) {
+        var availability = Optional.of(drain ? Node.Availability.DRAIN : Node.Availability.ACTIVE);
+        return handlers.ask(new NodeRequests.Update(
+                        handlers.id(),
+                        "n" + node,
+                        availability,
+                        Optional.empty(),
+                        Map.of(),
+                        List.of(),
+                        false,
+                        new TreeSet<>()))
+                .isPresent();
+    }
+}

@@ -1,0 +1,60 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.StackRevision.OnFailure;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.ServiceOperations.Operation;
+import java.util.Optional;
+
+/** One step of an operator's script. Steps refer to objects by name, so a script stays valid when others are left out. */
+sealed interface OperatorCommand {
+    record Wait(int millis) implements OperatorCommand {}
+
+    /** {@code canary}: 0 for none. {@code reviewed}: runs {@code diff} first, and passes its id as {@code --plan}. */
+    record Deploy(
+            StackFile file,
+            boolean prune,
+            int canary,
+            Optional<OnFailure> onFailure,
+            boolean reviewed,
+            boolean allowPending,
+            int keep)
+            implements OperatorCommand {}
+
+    /** {@code docker stack deploy}: one call for each object. */
+    record DockerDeploy(StackFile file, boolean prune) implements OperatorCommand {}
+
+    record Abort(String stack) implements OperatorCommand {}
+
+    /** {@code to}: 0 for the default. */
+    record Rollback(String stack, int to) implements OperatorCommand {}
+
+    /** {@code service}: empty for the whole stack. */
+    record Operate(Operation operation, String stack, String service) implements OperatorCommand {}
+
+    record Scale(String stack, String service, int replicas) implements OperatorCommand {}
+
+    /** {@code port}: 0 keeps the ports. */
+    record Update(String stack, String service, String image, int port) implements OperatorCommand {}
+
+    record RollbackService(String stack, String service) implements OperatorCommand {}
+
+    record RemoveService(String stack, String service, boolean docker) implements OperatorCommand {}
+
+    record Run(String stack, String service, String behaviour) implements OperatorCommand {}
+
+    record RemoveStack(String stack, boolean docker) implements OperatorCommand {}
+
+    /** Creates a network, secret or config that files declare as external. */
+    record CreateObject(ObjectKind kind, String name) implements OperatorCommand {}
+
+    record RemoveObject(ObjectKind kind, String name) implements OperatorCommand {}
+
+    record Drain(int node, boolean drain) implements OperatorCommand {}
+
+    record Rebalance() implements OperatorCommand {}
+
+    record ChangeLeader() implements OperatorCommand {}
+
+    /** The simulator's faults, for that long. */
+    record Faults(int seconds) implements OperatorCommand {}
+}

@@ -1,0 +1,169 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterSettings;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Network;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StoredSecret;
+import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.view.StackPhase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Runs an operator's script on a fresh cluster, lets the cluster come to rest, and removes everything. */
+final class OperatorScenario {
+    static final long NODE_MEMORY = 1_000;
+
+    /** The invariants of the other scenarios are slower, and run in one world of this many. */
+    private static final int THOROUGH = 32;
+
+    private static final Duration LONGEST_ROLLOUT = Duration.ofMinutes(20);
+
+    private final long seed;
+    final World world;
+    final Operator operator;
+
+    private OperatorScenario(long seed, Coverage coverage) {
+        this.seed = seed;
+        boolean thorough = seed % THOROUGH == 0;
+        var invariants = new ArrayList<Invariant>(
+                List.of(new ObjectsConsistent(), new AssignmentsComplete(), new ComesToAnEnd(), new WaitsEnd()));
+        if (thorough) {
+            invariants.addAll(List.of(
+                    new OnlyForward(),
+                    new OnlyItsOwner(),
+                    new OneTaskPerSlot(),
+                    new RoomOnNodes(),
+                    new AddressesOnce(),
+                    new SpecsThere(),
+                    new PreDeployFirst(),
+                    new RunsOnce(),
+                    new PicturesFollow()));
+        }
+        world = new World(seed, coverage, invariants, thorough);
+        operator = new Operator(world);
+    }
+
+    /** Throws a {@link Violation} if the cluster breaks a promise. */
+    static World run(long seed, List<OperatorCommand> script, Coverage coverage) {
+        var scenario = new OperatorScenario(seed, coverage);
+        scenario.begin(1 + scenario.world.random.nextInt(3));
+        script.forEach(scenario.operator::run);
+        scenario.finish();
+        return scenario.world;
+    }
+
+    /** A cluster for a test that issues the commands itself, with all invariants. */
+    static OperatorScenario ofNodes(int nodes) {
+        var scenario = new OperatorScenario(0, new Coverage());
+        scenario.begin(nodes);
+        return scenario;
+    }
+
+    /** A cluster whose new leader finds that state. The invariants that need the state's history are left out. */
+    static OperatorScenario resuming(ClusterState stored) {
+        var scenario = new OperatorScenario(1, new Coverage());
+        var world = scenario.world;
+        world.state = stored;
+        world.now = stored.at();
+        world.leader.skipIds();
+        for (var node : stored.nodes()) {
+            var agent = new Agent(world, node.id());
+            world.agents.put(node.id(), agent);
+            agent.offer(stored);
+        }
+        return scenario;
+    }
+
+    void finish() {
+        comesToRest();
+        removeEverything();
+    }
+
+    private void begin(int nodes) {
+        var usual = world.state.settings();
+        world.leader.request(new Change.PutSettings(new ClusterSettings(
+                Optional.of(new ClusterId("cluster")),
+                usual.format(),
+                2,
+                usual.addressPools(),
+                usual.poolPrefix(),
+                Optional.empty(),
+                usual.nodeDownAfter(),
+                Optional.of(Bytes.of(new byte[32])))));
+        for (int i = 0; i < nodes; i++) {
+            world.add(NodeBuilder.node("n" + i, NODE_MEMORY, Instant.EPOCH));
+        }
+        operator.run(new OperatorCommand.CreateObject(ObjectKind.NETWORK, ServiceFile.EXTERNAL_NETWORK));
+        operator.run(new OperatorCommand.CreateObject(ObjectKind.SECRET, ServiceFile.EXTERNAL_SECRET));
+        operator.run(new OperatorCommand.CreateObject(ObjectKind.CONFIG, ServiceFile.EXTERNAL_CONFIG));
+    }
+
+    void comesToRest() {
+        var limit = world.now.plus(LONGEST_ROLLOUT);
+        int quietPeriods = 0;
+        while (quietPeriods < 2) {
+            Violation.unless(world.now.isBefore(limit), "the cluster does not come to rest");
+            var start = world.now;
+            world.settle(Duration.ofSeconds(4));
+            quietPeriods = busy(start) ? 0 : quietPeriods + 1;
+        }
+        world.invariants.forEach(invariant -> invariant.atTheEnd(world));
+    }
+
+    private boolean busy(Instant since) {
+        return !world.weather.equals(Weather.FINE)
+                || world.agents.values().stream().anyMatch(agent -> !agent.up())
+                || world.state
+                        .stacks()
+                        .values()
+                        .anyMatch(stack -> stack.removing() || StackPhase.of(world.state, stack) == StackPhase.ROLLING)
+                || world.state
+                        .services()
+                        .values()
+                        .anyMatch(service -> service.removing() || service.progress() instanceof Progress.Rolling)
+                || world.tasks().stream()
+                        .anyMatch(task -> task.going()
+                                || (!task.wanted() && task.alive())
+                                || (task.status().at().isAfter(since)
+                                        && world.state
+                                                .spec(task.spec())
+                                                .schedule()
+                                                .isEmpty()));
+    }
+
+    private void removeEverything() {
+        for (var stack : OperatorScript.STACKS) {
+            operator.run(new OperatorCommand.RemoveStack(stack, seed % 2 == 0));
+        }
+        world.settle(Duration.ofSeconds(30));
+        var state = world.state;
+        var left = Stream.of(
+                        state.stacks().values().map(Stack::name),
+                        state.services().values().map(Service::name),
+                        state.specs().values().map(ServiceSpec::name),
+                        state.networks()
+                                .values()
+                                .filter(network -> network.stack().isPresent())
+                                .map(Network::name),
+                        state.secrets()
+                                .values()
+                                .filter(secret -> secret.stack().isPresent())
+                                .map(StoredSecret::name),
+                        state.logins().values().map(_ -> "registry credentials"))
+                .flatMap(names -> names)
+                .toList();
+        Violation.unless(left.isEmpty(), "rm left something: %s", left);
+    }
+}

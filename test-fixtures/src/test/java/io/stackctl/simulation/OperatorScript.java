@@ -1,0 +1,205 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.StackRevision.OnFailure;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.ServiceOperations.Operation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/** Generates what a random operator does. Each file is an edit of the stack's previous one, as in a real repository. */
+final class OperatorScript {
+    static final List<String> STACKS = List.of("a", "b");
+
+    /** Two names that differ only after the point where a derived name is truncated. */
+    private static final String LONG = "x".repeat(52);
+
+    private static final List<String> NAMES =
+            List.of("web", "db", "api", "front", "web-pre-deploy", LONG + "1", LONG + "2");
+    private static final List<String> BAD = List.of("broken", "broken", "missing", "hanging");
+
+    private final SplittableRandom random;
+    private final Map<String, StackFile> files = new TreeMap<>();
+    private final List<OperatorCommand> script = new ArrayList<>();
+    private final boolean twoStacks;
+    private final boolean migrations;
+    private boolean afterCanary;
+    private int tags;
+
+    private OperatorScript(long seed) {
+        random = new SplittableRandom(seed * 47 + 19);
+        twoStacks = oneIn(4);
+        migrations = oneIn(2);
+    }
+
+    static List<OperatorCommand> of(long seed) {
+        return new OperatorScript(seed).generate();
+    }
+
+    private List<OperatorCommand> generate() {
+        script.add(deploy("a"));
+        script.add(new OperatorCommand.Wait(oneIn(4) ? random.nextInt(8_000) : 25_000));
+        if (oneIn(8)) {
+            script.add(new OperatorCommand.Faults(30));
+        }
+        int commands = 2 + random.nextInt(oneIn(8) ? 14 : 5);
+        for (int i = 0; i < commands; i++) {
+            var stack = twoStacks && oneIn(3) ? "b" : "a";
+            script.add(i == 0 || !files.containsKey(stack) ? deploy(stack) : command(stack));
+            script.add(new OperatorCommand.Wait(
+                    oneIn(3) ? 20_000 : oneIn(2) ? random.nextInt(1_500) : random.nextInt(7_000)));
+        }
+        script.add(new OperatorCommand.Wait(100));
+        return List.copyOf(script);
+    }
+
+    private OperatorCommand command(String stack) {
+        if (afterCanary && oneIn(4)) {
+            afterCanary = false;
+            return oneIn(3)
+                    ? new OperatorCommand.Abort(stack)
+                    : new OperatorCommand.Operate(Operation.PROMOTE, stack, "");
+        }
+        return switch (random.nextInt(28)) {
+            case 0, 1, 2, 3, 4, 5, 6 -> deploy(stack);
+            case 7 -> new OperatorCommand.DockerDeploy(edit(stack), oneIn(2));
+            case 8, 9 -> new OperatorCommand.Abort(stack);
+            case 10, 11 -> new OperatorCommand.Rollback(stack, oneIn(2) ? 0 : 1 + random.nextInt(3));
+            case 12, 13 -> new OperatorCommand.Operate(Operation.PROMOTE, stack, oneIn(4) ? service(stack) : "");
+            case 14, 15 ->
+                new OperatorCommand.Operate(any(List.of(Operation.values())), stack, oneIn(2) ? service(stack) : "");
+            case 16, 17, 18 -> new OperatorCommand.Scale(stack, service(stack), random.nextInt(4));
+            case 19, 20 -> new OperatorCommand.Update(stack, service(stack), image(oneIn(4)), oneIn(4) ? port() : 0);
+            case 21 -> new OperatorCommand.RollbackService(stack, service(stack));
+            case 22, 23 -> new OperatorCommand.RemoveService(stack, service(stack), oneIn(3));
+            case 24 -> new OperatorCommand.Run(stack, service(stack), oneIn(2) ? "batch" : "good");
+            case 25 -> new OperatorCommand.RemoveStack(stack, oneIn(2));
+            case 26 -> object(stack);
+            default ->
+                any(List.of(
+                        new OperatorCommand.Drain(random.nextInt(3), !oneIn(4)),
+                        new OperatorCommand.Rebalance(),
+                        new OperatorCommand.ChangeLeader()));
+        };
+    }
+
+    private OperatorCommand object(String stack) {
+        var kind = any(List.of(ObjectKind.NETWORK, ObjectKind.SECRET, ObjectKind.CONFIG));
+        var external = kind == ObjectKind.NETWORK
+                ? ServiceFile.EXTERNAL_NETWORK
+                : kind == ObjectKind.SECRET ? ServiceFile.EXTERNAL_SECRET : ServiceFile.EXTERNAL_CONFIG;
+        if (oneIn(5)) {
+            return new OperatorCommand.CreateObject(kind, external);
+        }
+        return new OperatorCommand.RemoveObject(
+                kind, oneIn(4) ? stack + (kind == ObjectKind.NETWORK ? "_default" : "_password") : external);
+    }
+
+    private OperatorCommand deploy(String stack) {
+        var onFailure = oneIn(2)
+                ? Optional.of(OnFailure.ROLLBACK)
+                : Optional.of(any(List.of(OnFailure.values()))).filter(_ -> oneIn(3));
+        afterCanary = oneIn(3);
+        return new OperatorCommand.Deploy(
+                edit(stack), oneIn(2), afterCanary ? 1 : 0, onFailure, oneIn(8), oneIn(6), oneIn(10) ? 1 : 0);
+    }
+
+    private StackFile edit(String stack) {
+        var before = files.get(stack);
+        var services = new TreeMap<String, ServiceFile>();
+        if (before == null) {
+            services.put("web", newService());
+            for (int i = random.nextInt(3); i > 0; i--) {
+                services.put(any(NAMES), newService());
+            }
+        } else {
+            before.services().forEach((name, service) -> services.put(name, service.copy()));
+            for (int i = oneIn(10) ? 0 : 1 + random.nextInt(2); i > 0; i--) {
+                change(services);
+            }
+        }
+        var names = List.copyOf(services.keySet());
+        services.forEach((name, service) -> {
+            // Only on a name that sorts first, which rules cycles out.
+            if (service.dependsOn.isEmpty() && oneIn(3)) {
+                service.dependsOn = any(names);
+            }
+            if (service.dependsOn.compareTo(name) >= 0 || !services.containsKey(service.dependsOn)) {
+                service.dependsOn = "";
+            }
+        });
+        int password = before == null ? 0 : before.password() + (oneIn(6) ? 1 : 0);
+        var file = new StackFile(stack, services, password, (before != null && before.internal()) != oneIn(30));
+        files.put(stack, file);
+        return file;
+    }
+
+    private void change(SortedMap<String, ServiceFile> services) {
+        var name = any(List.copyOf(services.keySet()));
+        var service = Objects.requireNonNull(services.get(name));
+        switch (random.nextInt(12)) {
+            case 0 -> services.put(any(NAMES), newService());
+            case 1 -> services.keySet().removeIf(other -> other.equals(name) && services.size() > 1);
+            case 2, 3 -> {
+                services.remove(name);
+                services.putIfAbsent(any(NAMES), service);
+                newVersion(service);
+            }
+            case 4 -> service.port = service.kind != ServiceFile.Kind.REPLICATED || oneIn(4) ? 0 : port();
+            case 5 -> service.replicas = 1 + random.nextInt(3);
+            case 6 -> service.externals = !service.externals;
+            default -> newVersion(service);
+        }
+    }
+
+    private void newVersion(ServiceFile service) {
+        service.image = image(oneIn(3));
+        service.preDeploy = preDeploy();
+    }
+
+    private ServiceFile newService() {
+        var service = new ServiceFile();
+        service.kind = oneIn(4) ? any(List.of(ServiceFile.Kind.values())) : ServiceFile.Kind.REPLICATED;
+        service.image = image(oneIn(20));
+        service.replicas = oneIn(3) ? 1 : 2;
+        service.port = service.kind == ServiceFile.Kind.REPLICATED && oneIn(3) ? port() : 0;
+        service.preDeploy = preDeploy();
+        service.ownSecret = oneIn(5);
+        service.externals = oneIn(5);
+        service.reserves = oneIn(12);
+        service.startFirst = oneIn(4);
+        service.rollsBack = oneIn(4);
+        return service;
+    }
+
+    private String preDeploy() {
+        return !migrations || oneIn(2) ? "" : oneIn(4) ? any(List.of("broken", "hanging")) : "good";
+    }
+
+    private String image(boolean bad) {
+        return (oneIn(3) ? ServiceFile.REGISTRY + "/" : "") + (bad ? any(BAD) : "good") + ":" + ++tags;
+    }
+
+    private int port() {
+        return 8001 + random.nextInt(3);
+    }
+
+    private String service(String stack) {
+        var names =
+                List.copyOf(Objects.requireNonNull(files.get(stack)).services().keySet());
+        return oneIn(10) ? any(NAMES) : any(names) + (migrations && oneIn(8) ? "-pre-deploy" : "");
+    }
+
+    private boolean oneIn(int count) {
+        return random.nextInt(count) == 0;
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

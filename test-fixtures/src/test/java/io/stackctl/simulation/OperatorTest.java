@@ -1,0 +1,113 @@
+package io.stackctl.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * A random operator issues every operation at any moment, on stacks that mix all features. It takes the same properties as {@link SimulationTest}.
+ * The first seed of each kind of failure is printed with its shrunken script.
+ */
+@Tag("simulation")
+class OperatorTest {
+    private static final int SHOWN = 30;
+
+    @Test
+    @Timeout(value = 4, unit = TimeUnit.HOURS)
+    void everyOperationAtAnyMomentKeepsItsPromises() {
+        var coverage = new Coverage();
+        var failures = new ConcurrentSkipListMap<Long, String>();
+        SimulationTest.seeds()
+                .parallel()
+                .forEach(seed ->
+                        failure(seed, OperatorScript.of(seed), coverage).ifPresent(e -> failures.put(seed, kind(e))));
+
+        System.out.println("operations and outcomes: " + coverage.counted());
+        report(failures);
+        assertThat(failures.keySet().stream().limit(SHOWN))
+                .as("failing seeds, each replays with -Dsimulation.seed=N")
+                .isEmpty();
+        if (SimulationTest.seeds().count() >= 1_000) {
+            for (var command : OperatorCommand.class.getPermittedSubclasses()) {
+                assertThat(coverage.counted()).containsKey(command.getSimpleName());
+            }
+            assertThat(coverage.counted())
+                    .containsKeys("exit Converged", "exit Canary", "exit RolledBack", "exit Failed", "exit Superseded");
+        }
+    }
+
+    @Test
+    void theSameSeedGivesTheSameOutcomes() {
+        for (long seed = 0; seed < 40; seed++) {
+            var first = OperatorScenario.run(seed, OperatorScript.of(seed), new Coverage());
+            var second = OperatorScenario.run(seed, OperatorScript.of(seed), new Coverage());
+
+            assertThat(second.coverage.counted()).isEqualTo(first.coverage.counted());
+            assertThat(second.state.revision()).isEqualTo(first.state.revision());
+        }
+    }
+
+    @Test
+    void aFailingScriptShrinksToTheCommandsThatMatter() {
+        var abort = new OperatorCommand.Abort("c");
+        var remove = new OperatorCommand.RemoveStack("c", false);
+        var script = new ArrayList<>(OperatorScript.of(1));
+        script.add(1, abort);
+        script.add(4, remove);
+
+        assertThat(Shrinker.shrink(script, shorter -> shorter.containsAll(List.of(abort, remove))))
+                .containsExactly(abort, remove);
+    }
+
+    private static Optional<RuntimeException> failure(long seed, List<OperatorCommand> script, Coverage coverage) {
+        try {
+            OperatorScenario.run(seed, script, coverage);
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            return Optional.of(e);
+        }
+    }
+
+    /** Where it was thrown. */
+    private static String kind(RuntimeException e) {
+        return Stream.of(e.getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith("io.stackctl")
+                        && !frame.getMethodName().equals("unless"))
+                .findFirst()
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse(e.toString());
+    }
+
+    private static void report(SortedMap<Long, String> failures) {
+        var seedsByKind = new TreeMap<String, List<Long>>();
+        failures.forEach((seed, kind) ->
+                seedsByKind.computeIfAbsent(kind, _ -> new ArrayList<>()).add(seed));
+        seedsByKind.entrySet().stream().limit(SHOWN).forEach(entry -> {
+            long seed = entry.getValue().getFirst();
+            var script = Shrinker.shrink(
+                    OperatorScript.of(seed),
+                    shorter -> failure(seed, shorter, new Coverage())
+                            .map(OperatorTest::kind)
+                            .equals(Optional.of(entry.getKey())));
+            System.out.printf(
+                    "%d seeds fail at %s; seed %d: %s%n",
+                    entry.getValue().size(),
+                    entry.getKey(),
+                    seed,
+                    failure(seed, script, new Coverage())
+                            .map(Throwable::getMessage)
+                            .orElse(""));
+            script.forEach(command -> System.out.println("    " + command));
+        });
+    }
+}

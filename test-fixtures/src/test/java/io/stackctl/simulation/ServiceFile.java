@@ -1,0 +1,155 @@
+package io.stackctl.simulation;
+
+import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.spec.FileReference;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.Rollout;
+import io.stackctl.spec.Schedule;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** One service of a generated compose file. Mutable only while the generator builds a file. */
+final class ServiceFile {
+    static final String REGISTRY = "registry.test";
+    static final String EXTERNAL_NETWORK = "shared";
+    static final String EXTERNAL_SECRET = "token";
+    static final String EXTERNAL_CONFIG = "settings";
+
+    enum Kind {
+        REPLICATED,
+        GLOBAL,
+        JOB,
+        SCHEDULED
+    }
+
+    Kind kind = Kind.REPLICATED;
+    /** The name decides how containers behave (see {@link Images}); the tag is unique in a script. */
+    String image = "";
+
+    int replicas = 1;
+    /** 0 for none. */
+    int port;
+    /** How the pre-deploy command behaves, in the terms of {@link Images}; empty for none. */
+    String preDeploy = "";
+
+    String dependsOn = "";
+    boolean ownSecret;
+    boolean externals;
+    boolean reserves;
+    boolean startFirst;
+    boolean rollsBack;
+
+    ServiceFile copy() {
+        var copy = new ServiceFile();
+        copy.kind = kind;
+        copy.image = image;
+        copy.replicas = replicas;
+        copy.port = port;
+        copy.preDeploy = preDeploy;
+        copy.dependsOn = dependsOn;
+        copy.ownSecret = ownSecret;
+        copy.externals = externals;
+        copy.reserves = reserves;
+        copy.startFirst = startFirst;
+        copy.rollsBack = rollsBack;
+        return copy;
+    }
+
+    ServiceSpec spec(String stack, String name) {
+        var builder = SpecBuilder.service(stack + "_" + name)
+                .ofStack(stack)
+                .image(image)
+                .mode(mode())
+                .restart(new Restart(Restart.Condition.ANY, Duration.ofSeconds(2), 1, Duration.ZERO))
+                .update(rollout(rollsBack ? Rollout.OnFailure.ROLLBACK : Rollout.OnFailure.PAUSE))
+                .rollback(rollout(Rollout.OnFailure.PAUSE))
+                .pace(Duration.ZERO, Duration.ofSeconds(30))
+                .on(stack + "_default");
+        if (externals) {
+            builder.on(EXTERNAL_NETWORK).config(file(EXTERNAL_CONFIG));
+        }
+        if (port != 0) {
+            builder.published(80, Optional.of(port));
+        }
+        if (reserves) {
+            builder.reserving(OperatorScenario.NODE_MEMORY * 6 / 10);
+        }
+        if (!dependsOn.isEmpty()) {
+            builder.after(dependsOn, Condition.STARTED);
+        }
+        var spec = builder.build();
+        var secrets = new ArrayList<FileReference>();
+        if (ownSecret) {
+            secrets.add(file(stack + "_password"));
+        }
+        if (externals) {
+            secrets.add(file(EXTERNAL_SECRET));
+        }
+        return labelled(
+                spec.withContainer(
+                        spec.container().withFiles(secrets, spec.container().configs())),
+                stack);
+    }
+
+    private ServiceSpec labelled(ServiceSpec spec, String stack) {
+        return new ServiceSpec(
+                spec.name(),
+                Immutable.sorted(Map.of(Namespace.LABEL, stack)),
+                spec.container(),
+                spec.mode(),
+                spec.resources(),
+                spec.restart(),
+                spec.update(),
+                spec.rollback(),
+                spec.placement(),
+                spec.networks(),
+                spec.ports(),
+                spec.endpointMode(),
+                spec.pace(),
+                spec.dependencies(),
+                0,
+                preDeploy.isEmpty() ? List.of() : List.of(Images.COMMAND, preDeploy),
+                Optional.of(new Schedule(EveryMinute.CRON, "UTC", Schedule.Overlap.SKIP, 1))
+                        .filter(_ -> kind == Kind.SCHEDULED));
+    }
+
+    private Mode mode() {
+        return switch (kind) {
+            case REPLICATED -> new Mode.Replicated(replicas);
+            case GLOBAL -> new Mode.Global();
+            case JOB, SCHEDULED -> new Mode.ReplicatedJob(replicas, replicas);
+        };
+    }
+
+    private Rollout rollout(Rollout.OnFailure onFailure) {
+        var order = startFirst ? Rollout.Order.START_FIRST : Rollout.Order.STOP_FIRST;
+        return new Rollout(1, Duration.ZERO, Duration.ofSeconds(2), 0, onFailure, order);
+    }
+
+    private static FileReference file(String name) {
+        return new FileReference(name, Optional.empty(), name, "0", "0", 0444);
+    }
+
+    @Override
+    public String toString() {
+        return image
+                + (kind == Kind.REPLICATED ? "" : " " + kind)
+                + " x" + replicas
+                + (port == 0 ? "" : " port=" + port)
+                + (preDeploy.isEmpty() ? "" : " pre-deploy=" + preDeploy)
+                + (dependsOn.isEmpty() ? "" : " depends_on=" + dependsOn)
+                + (ownSecret ? " secret" : "")
+                + (externals ? " externals" : "")
+                + (reserves ? " reserves" : "")
+                + (startFirst ? " start-first" : "")
+                + (rollsBack ? " failure_action=rollback" : "");
+    }
+}
