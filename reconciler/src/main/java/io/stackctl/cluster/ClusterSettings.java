@@ -57,6 +57,8 @@ public record ClusterSettings(
 
     private static final int IPV6_FORMAT = 5;
 
+    private static final int TASK_NAMES_FORMAT = 6;
+
     /** Removed nodes that are remembered: the settings are written whole with each change of them. */
     static final int REMOVED_MOST = 500;
 
@@ -180,6 +182,11 @@ public record ClusterSettings(
     /** Whether networks can have IPv6 addresses, likewise. */
     public boolean givesIpv6() {
         return format >= IPV6_FORMAT;
+    }
+
+    /** Whether DNS zones list their containers. Nodes store zones on disk, and until this format they may still be downgraded. */
+    public boolean namesTasks() {
+        return format >= TASK_NAMES_FORMAT;
     }
 
     public ClusterSettings withWireguardPort(int port) {

@@ -61,12 +61,14 @@ final class Names {
 
     /** Tasks whose program runs, and that will serve once they are healthy. */
     private static List<Task> starting(Table<TaskId, Task> tasks) {
-        return those(
-                tasks,
-                task -> task.serving() instanceof Serving.Pending
-                        && task.wanted()
-                        && (task.phase() == Phase.STARTING || task.phase() == Phase.RUNNING)
-                        && !task.status().halted());
+        return those(tasks, Names::isStarting);
+    }
+
+    static boolean isStarting(Task task) {
+        return task.serving() instanceof Serving.Pending
+                && task.wanted()
+                && (task.phase() == Phase.STARTING || task.phase() == Phase.RUNNING)
+                && !task.status().halted();
     }
 
     private static List<Task> those(Table<TaskId, Task> tasks, Predicate<Task> which) {

@@ -77,6 +77,7 @@ public record Pictures(
             endpoints = endpoints.with(network.id(), NodeBridges.of(state, network.id()));
         }
         return new Pictures(state, tasks, Table.empty(), Table.empty())
+                .withZones(DnsHosts.of(Zones.NONE, state))
                 .withServices(
                         state.services().keys().toList(),
                         new TreeSet<>(),
@@ -130,7 +131,8 @@ public record Pictures(
                 && transit(state, node).equals(transit(after, node))
                 && TransitNodes.isDown(state, node) == TransitNodes.isDown(after, node)
                 && TransitNodes.key(state, node).equals(TransitNodes.key(after, node))
-                && TransitNodes.hasIpv6(state, node) == TransitNodes.hasIpv6(after, node));
+                && TransitNodes.hasIpv6(state, node) == TransitNodes.hasIpv6(after, node)
+                && TaskHostname.unchanged(state, after, node));
         for (var node : moved) {
             byNode.get(node).ifPresent(placed -> placed.keys().forEach(tasks::add));
         }
@@ -143,6 +145,7 @@ public record Pictures(
             placed = task.isPresent() ? with(placed, after, task.get()) : placed;
         }
         return new Pictures(after, placed, names, frontends, common)
+                .withZones(DnsHosts.next(common.zones(), state, after, tasks, restated, joined))
                 .withServices(
                         services,
                         restated,
@@ -150,6 +153,15 @@ public record Pictures(
                         withBridges(endpoints(attached, after, tasks), after, bridged),
                         moved.isEmpty() ? common.nodes() : TransitNodes.of(after),
                         addresses(after, services));
+    }
+
+    private Pictures withZones(Zones zones) {
+        return new Pictures(
+                state,
+                byNode,
+                names,
+                frontends,
+                new Common(zones, common.frontends(), common.endpoints(), common.nodes(), common.services()));
     }
 
     /** As with those of tasks, all old ones go first. */

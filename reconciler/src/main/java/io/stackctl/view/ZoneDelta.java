@@ -15,11 +15,24 @@ import java.util.TreeSet;
  *
  * @param changed names that are new, or lead elsewhere
  * @param removed names that are gone
+ * @param hosts containers that are new or changed
+ * @param removedHosts addresses that no container has any more
  */
-public record ZoneDelta(SortedMap<String, AddressChange> changed, SortedSet<String> removed) {
+public record ZoneDelta(
+        SortedMap<String, AddressChange> changed,
+        SortedSet<String> removed,
+        SortedMap<Ipv4Address, DnsHost> hosts,
+        SortedSet<Ipv4Address> removedHosts) {
     public ZoneDelta {
         changed = Immutable.sorted((Map<String, AddressChange>) changed);
         removed = Immutable.sorted((Collection<String>) removed);
+        hosts = Immutable.sorted((Map<Ipv4Address, DnsHost>) hosts);
+        removedHosts = Immutable.sorted((Collection<Ipv4Address>) removedHosts);
+    }
+
+    /** A change of service names only. */
+    public ZoneDelta(SortedMap<String, AddressChange> changed, SortedSet<String> removed) {
+        this(changed, removed, Immutable.emptyMap(), new TreeSet<>());
     }
 
     static ZoneDelta between(DnsZone before, DnsZone after) {
@@ -32,17 +45,27 @@ public record ZoneDelta(SortedMap<String, AddressChange> changed, SortedSet<Stri
         });
         var removed = new TreeSet<>(before.names().keySet());
         removed.removeAll(after.names().keySet());
-        return new ZoneDelta(changed, removed);
+        var hosts = new TreeMap<Ipv4Address, DnsHost>();
+        var removedHosts = new TreeSet<Ipv4Address>();
+        before.hosts().forEachChange(after.hosts(), hosts::put, removedHosts::add);
+        return new ZoneDelta(changed, removed, hosts, removedHosts);
     }
 
     boolean isEmpty() {
-        return changed.isEmpty() && removed.isEmpty();
+        return changed.isEmpty() && removed.isEmpty() && hosts.isEmpty() && removedHosts.isEmpty();
     }
 
     DnsZone appliedTo(DnsZone before) {
         var names = new TreeMap<String, List<Ipv4Address>>(before.names());
         names.keySet().removeAll(removed);
         changed.forEach((name, change) -> names.put(name, change.appliedTo(names.getOrDefault(name, List.of()))));
-        return new DnsZone(names);
+        var known = before.hosts();
+        for (var address : removedHosts) {
+            known = known.without(address);
+        }
+        for (var host : hosts.entrySet()) {
+            known = known.with(host.getKey(), host.getValue());
+        }
+        return new DnsZone(names, known);
     }
 }

@@ -43,19 +43,46 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
         var next = byNetwork;
         for (var network : networks) {
             var ofServices = names.get(network).orElse(Table.empty());
-            var zone = zone(state, network, ofServices);
-            if (zone.toTasks().names().isEmpty()) {
-                next = next.without(network);
-            } else if (!next.get(network).equals(Optional.of(zone))) {
-                next = next.with(network, zone);
+            next = put(
+                    next,
+                    network,
+                    zone(state, network, ofServices, of(network).toTasks().hosts()));
+        }
+        return new Zones(next);
+    }
+
+    /** Replaces the hosts of some networks. */
+    Zones withHosts(SortedMap<NetworkId, Table<Ipv4Address, DnsHost>> changed) {
+        var next = byNetwork;
+        for (var entry : changed.entrySet()) {
+            var zone = of(entry.getKey());
+            var hosts = entry.getValue();
+            if (!hosts.equals(zone.toTasks().hosts())) {
+                next = put(
+                        next,
+                        entry.getKey(),
+                        new Zone(
+                                new DnsZone(zone.toTasks().names(), hosts),
+                                new DnsZone(zone.toServices().names(), hosts)));
             }
         }
         return new Zones(next);
     }
 
+    /** Keeps an equal zone as the same object, which makes later comparisons cheap. */
+    private static Table<NetworkId, Zone> put(Table<NetworkId, Zone> zones, NetworkId network, Zone zone) {
+        if (zone.equals(EMPTY)) {
+            return zones.without(network);
+        }
+        return zones.get(network).equals(Optional.of(zone)) ? zones : zones.with(network, zone);
+    }
+
     /** Services may share an alias: then it leads to both, but for tasks of their own stacks. */
     private static Zone zone(
-            ClusterState state, NetworkId network, Table<ServiceId, SortedMap<String, List<Ipv4Address>>> ofServices) {
+            ClusterState state,
+            NetworkId network,
+            Table<ServiceId, SortedMap<String, List<Ipv4Address>>> ofServices,
+            Table<Ipv4Address, DnsHost> hosts) {
         var toTasks = new TreeMap<String, List<Ipv4Address>>();
         var toServices = new TreeMap<String, List<Ipv4Address>>();
         boolean shared = shared(state, ofServices);
@@ -87,7 +114,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
                 toServices.putIfAbsent(name, List.of(attached.address()));
             }
         }
-        return new Zone(new DnsZone(toTasks), new DnsZone(toServices));
+        return new Zone(new DnsZone(toTasks, hosts), new DnsZone(toServices, hosts));
     }
 
     /** Whether services of several stacks are on a network; those without one count as one more. */

@@ -38,7 +38,6 @@ class UnreadFieldsTest {
     private static final List<String> READ_OTHERWISE = List.of(
             "Lease.time",
             "NamedPipe.target",
-            "NetworkAttachment.aliases",
             "Rollout.order",
             "StackSpec.externalNetworks",
             "Tmpfs.target",

@@ -1,8 +1,10 @@
 package io.stackctl.simulation;
 
 import io.stackctl.cluster.Change;
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.view.DnsZone;
 import io.stackctl.view.Frontend;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
@@ -60,12 +62,20 @@ final class PicturesFollow implements Invariant {
         var heard = PictureCodec.fromMessage(
                 FieldFormats.without(message, 1), node, Optional.ofNullable(toldOlder.get(node)));
         Violation.unless(
-                heard.zones().equals(picture.zones()) && behindPorts(heard).equals(behindPorts(picture)),
+                serviceNames(heard).equals(serviceNames(picture))
+                        && behindPorts(heard).equals(behindPorts(picture)),
                 "%s, which is older, was told %s, and understands %s",
                 node,
                 picture,
                 heard);
         toldOlder.put(node, heard);
+    }
+
+    /** The zones without their hosts, which came with format 6. */
+    private static SortedMap<NetworkId, DnsZone> serviceNames(NodePicture picture) {
+        var zones = new TreeMap<>(picture.zones());
+        zones.replaceAll((_, zone) -> new DnsZone(zone.names()));
+        return zones;
     }
 
     private static List<List<TaskKey>> behindPorts(NodePicture picture) {

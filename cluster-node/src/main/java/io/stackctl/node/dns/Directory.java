@@ -1,5 +1,6 @@
 package io.stackctl.node.dns;
 
+import io.stackctl.cluster.TaskKey;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +18,12 @@ public interface Directory {
      *
      * @param name in lower case, without a dot at its end
      * @param stack where several share the network, the one whose names are meant; empty for those of all
+     * @param asker the task that sent the query: it also sees those of its peers that are not healthy
      */
-    Optional<List<InetAddress>> addresses(String network, String name, Optional<String> stack);
+    Optional<List<InetAddress>> addresses(String network, String name, Optional<String> stack, Optional<TaskKey> asker);
+
+    /** The suffixes, in lower case, that select this network in a name such as {@code web.shop_default}. */
+    List<String> domains(String network);
 
     /** What a reverse lookup of an address of that network gives. */
     Optional<String> host(String network, InetAddress address);

@@ -1,5 +1,6 @@
 package io.stackctl.node.dns;
 
+import io.stackctl.cluster.TaskKey;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -31,8 +32,14 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
     }
 
     @Override
-    public Optional<List<InetAddress>> addresses(String network, String name, Optional<String> stack) {
+    public Optional<List<InetAddress>> addresses(
+            String network, String name, Optional<String> stack, Optional<TaskKey> asker) {
         return Optional.ofNullable(zones.get(network)).flatMap(zone -> zone.find(name, stack));
+    }
+
+    @Override
+    public List<String> domains(String network) {
+        return List.of(network);
     }
 
     @Override
@@ -49,10 +56,12 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
      * @param stack whose names it means first
      * @param outside who answers what none of these networks knows
      * @param ipv6 whether it is told IPv6 addresses: others may not know its own
+     * @param task empty for a container that is not a task
      */
-    public record Client(List<String> networks, Optional<String> stack, Outside outside, boolean ipv6) {
+    public record Client(
+            List<String> networks, Optional<String> stack, Outside outside, boolean ipv6, Optional<TaskKey> task) {
         public Client(List<String> networks, Optional<String> stack, Outside outside) {
-            this(networks, stack, outside, true);
+            this(networks, stack, outside, true, Optional.empty());
         }
 
         public Client {
@@ -66,7 +75,7 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
 
         /** The same for one that is no task. */
         public static Client joined(List<String> networks) {
-            return new Client(networks, Optional.empty(), new Outside.HostResolvers(), false);
+            return new Client(networks, Optional.empty(), new Outside.HostResolvers(), false, Optional.empty());
         }
     }
 

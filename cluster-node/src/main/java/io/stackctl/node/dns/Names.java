@@ -1,11 +1,13 @@
 package io.stackctl.node.dns;
 
 import io.netty.handler.codec.dns.DnsRecordType;
+import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.dns.DnsTable.Client;
 import io.stackctl.node.dns.DnsTable.Outside;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +21,7 @@ final class Names {
     private final Map<Asked, Rotation> rotations = new ConcurrentHashMap<>();
 
     /** A name that is there, as one of those who may ask for it means it. */
-    private record Asked(String network, String name, Optional<String> stack) {}
+    private record Asked(String network, String name, Optional<String> stack, Optional<TaskKey> asker) {}
 
     Names(Directory directory) {
         this.directory = directory;
@@ -42,16 +44,16 @@ final class Names {
     }
 
     Found find(InetAddress asking, Question question) {
-        List<String> networks = client(asking).map(Client::networks).orElse(List.of());
+        var client = client(asking).orElseGet(() -> Client.on(List.of()));
+        var networks = client.networks();
         if (networks.isEmpty() || !question.isInternet()) {
             return new Found.Unknown();
         }
         if (question.type() == DnsRecordType.PTR.intValue()) {
             return hostName(networks, question.name());
         }
-        // Also while no task of it serves: what asks for its own database must never get that of another stack.
-        var own = known(networks, question.name(), client(asking).flatMap(Client::stack));
-        var known = own.isEmpty() ? known(networks, question.name(), Optional.empty()) : own;
+        var plain = known(client, networks, question.name());
+        var known = plain.isEmpty() ? qualified(client, question.name()) : plain;
         if (known.isEmpty()) {
             return new Found.Unknown();
         }
@@ -59,7 +61,7 @@ final class Names {
         // may be remembered for minutes. An answer with neither records nor SOA is not (RFC 2308, 5), and for IPv6
         // it makes resolvers go on with the IPv4 answer.
         var kind = kind(question.type());
-        boolean ipv6 = client(asking).map(Client::ipv6).orElse(true);
+        boolean ipv6 = client.ipv6();
         return known.stream()
                 .map(rotation ->
                         rotation.next(address -> kind.accepts(address) && (ipv6 || address instanceof Inet4Address)))
@@ -69,9 +71,29 @@ final class Names {
                 .orElseGet(() -> new Found.Addresses(List.of()));
     }
 
-    private List<Rotation> known(List<String> networks, String name, Optional<String> stack) {
+    /** Resolves {@code NAME.NETWORK}. Both parts may contain dots. */
+    private List<Rotation> qualified(Client client, String name) {
+        var found = new ArrayList<Rotation>();
+        for (var network : client.networks()) {
+            for (var domain : directory.domains(network)) {
+                if (name.endsWith("." + domain)) {
+                    found.addAll(
+                            known(client, List.of(network), name.substring(0, name.length() - domain.length() - 1)));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The client's own stack wins even while it has no healthy task: a query for its database must never return another stack's. */
+    private List<Rotation> known(Client client, List<String> networks, String name) {
+        var own = known(networks, name, client.stack(), client.task());
+        return own.isEmpty() ? known(networks, name, Optional.empty(), client.task()) : own;
+    }
+
+    private List<Rotation> known(List<String> networks, String name, Optional<String> stack, Optional<TaskKey> asker) {
         return networks.stream()
-                .map(network -> new Asked(network, name, stack))
+                .map(network -> new Asked(network, name, stack, asker))
                 .flatMap(asked -> rotation(asked).stream())
                 .toList();
     }
@@ -81,7 +103,7 @@ final class Names {
         return known.isPresent()
                 ? known
                 : directory
-                        .addresses(asked.network(), asked.name(), asked.stack())
+                        .addresses(asked.network(), asked.name(), asked.stack(), asked.asker())
                         .map(addresses -> rotations.computeIfAbsent(asked, _ -> new Rotation(addresses)));
     }
 

@@ -22,14 +22,13 @@ final class ReverseName {
     }
 
     private static Optional<InetAddress> ipv4(String name) {
-        if (!name.endsWith(IPV4)) {
+        // busybox's "nslookup -type=ptr 1.2.3.4" sends the address as typed. No domain ends in a number, so that is
+        // unambiguous.
+        var octets = name.endsWith(IPV4) ? parts(name, IPV4).reversed() : parts(name, "");
+        if (octets.size() != 4 || !octets.stream().allMatch(ReverseName::isOctet)) {
             return Optional.empty();
         }
-        var parts = parts(name, IPV4);
-        if (parts.size() != 4 || !parts.stream().allMatch(ReverseName::isOctet)) {
-            return Optional.empty();
-        }
-        return Optional.of(InetAddress.ofLiteral(String.join(".", parts.reversed())));
+        return Optional.of(InetAddress.ofLiteral(String.join(".", octets)));
     }
 
     private static Optional<InetAddress> ipv6(List<String> digits) {

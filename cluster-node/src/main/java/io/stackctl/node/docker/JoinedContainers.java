@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -46,11 +45,13 @@ final class JoinedContainers {
         var names = new ArrayList<String>();
         names.add(container.path("Name").asString("").replaceFirst("^/", ""));
         place.path("Aliases").forEach(alias -> names.add(alias.asString("")));
-        return List.copyOf(new TreeSet<>(names.stream()
+        names.add(container.path("Config").path("Hostname").asString(""));
+        // The container name stays first: reverse lookups return it.
+        return names.stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))
                 .filter(name -> NAME.matcher(name).matches())
                 .distinct()
                 .limit(Limits.ATTACHED_NAMES)
-                .toList()));
+                .toList();
     }
 }

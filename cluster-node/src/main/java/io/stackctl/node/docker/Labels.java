@@ -2,6 +2,7 @@ package io.stackctl.node.docker;
 
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.TaskAssignment;
+import io.stackctl.view.TaskPlaceholders;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,8 +20,8 @@ public final class Labels {
 
     /** {@code <service>.<slot>.<task>}, or with the node in the slot's place; Docker's form. */
     public static String containerName(TaskAssignment task) {
-        var place = task.slot().suffix();
-        return task.spec().name() + "." + place + "." + task.key().task().value();
+        return TaskPlaceholders.containerName(
+                task.spec().name(), task.slot(), task.key().task());
     }
 
     /** The service's own labels, those that tools for Docker look for, and ours; ours win. */

@@ -2,8 +2,10 @@ package io.stackctl.node.network;
 
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Table;
+import io.stackctl.cluster.TaskAddress;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.dns.DnsTable;
+import io.stackctl.node.docker.Labels;
 import io.stackctl.node.tunnel.Inet;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
@@ -13,6 +15,7 @@ import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,12 +24,18 @@ import java.util.SortedMap;
  * The containers of this node by their addresses, as the name server knows them. Goes on from one picture to the next by what differs.
  *
  * @param tasks of the picture that it is for
+ * @param hosts the containers that these can look up, on any node
  */
 record NodeClients(
         SortedMap<TaskKey, TaskAssignment> tasks,
         SortedMap<NetworkId, NetworkAssignment> networks,
-        Table<Ipv4Address, Here> byAddress) {
-    static final NodeClients NONE = new NodeClients(Immutable.emptyMap(), Immutable.emptyMap(), Table.empty());
+        Table<Ipv4Address, Here> byAddress,
+        HostIndex hosts) {
+    /** The engine's resolver forwards to ours, so a service that lists it under {@code dns} asks for what it has anyway. */
+    private static final String EMBEDDED_RESOLVER = "127.0.0.11";
+
+    static final NodeClients NONE =
+            new NodeClients(Immutable.emptyMap(), Immutable.emptyMap(), Table.empty(), HostIndex.EMPTY);
 
     /** {@code network}: the one on which the task has the address. */
     record Here(TaskAssignment task, NetworkId network, DnsTable.Client client) {}
@@ -34,42 +43,62 @@ record NodeClients(
     NodeClients next(NodePicture picture) {
         // Whom a container may ask for the rest follows from its networks.
         var known = networks.equals(picture.networks()) ? this : NONE;
-        var changed = new ArrayList<TaskAssignment>();
-        picture.tasks().forEach((key, task) -> {
-            if (!task.equals(known.tasks.get(key))) {
-                changed.add(task);
+        var touched = new HashSet<TaskAddress>();
+        for (var task : picture.tasks().values()) {
+            if (!task.equals(known.tasks.get(task.key()))) {
+                touched.addAll(task.addresses());
             }
-        });
-        var next = known.byAddress;
+        }
         for (var task : known.tasks.values()) {
             if (!task.equals(picture.tasks().get(task.key()))) {
-                for (var given : task.addresses()) {
-                    next = next.without(given.address());
+                touched.addAll(task.addresses());
+            }
+        }
+        var index = hosts.next(picture);
+        var next = known.byAddress;
+        for (var given : touched) {
+            next = next.without(given.address());
+        }
+        for (var task : picture.tasks().values()) {
+            for (var given : task.addresses()) {
+                if (touched.contains(given)
+                        && next.get(given.address())
+                                .map(other -> displaces(task, other.task(), given, index))
+                                .orElse(true)) {
+                    next = next.with(given.address(), new Here(task, given.network(), client(picture, task)));
                 }
             }
         }
-        for (var task : changed) {
-            var client = client(picture, task);
-            for (var given : task.addresses()) {
-                next = next.with(given.address(), new Here(task, given.network(), client));
-            }
-        }
-        return new NodeClients(picture.tasks(), picture.networks(), next);
+        return new NodeClients(picture.tasks(), picture.networks(), next, index);
+    }
+
+    /** A task that has ended stays on the node for its logs while another reuses its address, as every task with a fixed address does. */
+    private static boolean displaces(TaskAssignment task, TaskAssignment other, TaskAddress address, HostIndex index) {
+        return index.of(address.network())
+                .all()
+                .get(address.address())
+                .map(holder -> holder.name().equalsIgnoreCase(Labels.containerName(task)))
+                .orElseGet(() -> task.desired().compareTo(other.desired()) < 0);
     }
 
     private static DnsTable.Client client(NodePicture picture, TaskAssignment task) {
         var networks =
                 task.addresses().stream().map(given -> given.network().value()).toList();
-        return new DnsTable.Client(
-                networks,
-                Namespace.of(task.spec()).map(stack -> stack.toLowerCase(Locale.ROOT)),
-                outside(picture, task));
+        return new DnsTable.Client(networks, stack(task), outside(picture, task), true, Optional.of(task.key()));
+    }
+
+    /** In lower case, as DNS zones have it. */
+    static Optional<String> stack(TaskAssignment task) {
+        return Namespace.of(task.spec()).map(stack -> stack.toLowerCase(Locale.ROOT));
     }
 
     private static DnsTable.Outside outside(NodePicture picture, TaskAssignment task) {
         var servers = new ArrayList<InetAddress>();
         for (var server : task.spec().container().naming().servers()) {
-            Ipv4Address.parse(server).map(Inet::of).ifPresent(servers::add);
+            Ipv4Address.parse(server)
+                    .filter(_ -> !server.equals(EMBEDDED_RESOLVER))
+                    .map(Inet::of)
+                    .ifPresent(servers::add);
         }
         if (!servers.isEmpty()) {
             return new DnsTable.Outside.Servers(servers);

@@ -229,7 +229,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
             var forwarding = firewall.forwarding();
             boolean direct = leadsClients();
             var published = served.rules(ports.listening(), direct, forwarding);
-            var rules = new PictureRules(cluster);
+            var rules = new PictureRules(cluster, clients.hosts());
             firewall.follow(rules.with(guests.now(), resolver(), published, forwarding));
             boolean passes = direct && forwarding == Forwarding.ALL && !filtersIpv6Alone;
             var ipv6 = passes ? served.ipv6(ports.listening(), new Ipv6Addresses(cluster)) : List.<Ipv6Port>of();

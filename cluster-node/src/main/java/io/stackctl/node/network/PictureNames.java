@@ -2,6 +2,7 @@ package io.stackctl.node.network;
 
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Table;
+import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.dns.Directory;
 import io.stackctl.node.dns.DnsTable;
 import io.stackctl.node.docker.Labels;
@@ -9,10 +10,12 @@ import io.stackctl.node.network.NodeClients.Here;
 import io.stackctl.node.tunnel.Inet;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
+import io.stackctl.view.DnsHost;
 import io.stackctl.view.DnsZone;
 import io.stackctl.view.NodePicture;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +32,7 @@ final class PictureNames implements Directory {
 
     private final NodePicture picture;
     private final Table<Ipv4Address, Here> here;
+    private final HostIndex hosts;
     private final Ipv6Addresses ipv6;
     private final Map<String, Boolean> shared = new ConcurrentHashMap<>();
 
@@ -36,6 +40,7 @@ final class PictureNames implements Directory {
     PictureNames(NodePicture picture, NodeClients clients) {
         this.picture = picture;
         this.here = clients.byAddress();
+        this.hosts = clients.hosts();
         this.ipv6 = new Ipv6Addresses(picture);
     }
 
@@ -65,7 +70,8 @@ final class PictureNames implements Directory {
      * nobody else may be asked for it.
      */
     @Override
-    public Optional<List<InetAddress>> addresses(String network, String name, Optional<String> stack) {
+    public Optional<List<InetAddress>> addresses(
+            String network, String name, Optional<String> stack, Optional<TaskKey> asker) {
         var id = new NetworkId(network);
         var zone = Optional.ofNullable(picture.zones().get(id));
         // What a client asks for may look like a name that is there for one stack alone.
@@ -75,12 +81,30 @@ final class PictureNames implements Directory {
         var meant = stack.filter(_ -> isShared(network, zone.get()))
                 .map(own -> DnsZone.ofStack(name, own))
                 .orElse(name);
+        var gate = new HealthGate(
+                nameOf(network), hosts.of(id), asker.map(key -> picture.tasks().get(key)));
+        // A service name wins over a hostname, so that it always resolves to the virtual IP.
         return Optional.ofNullable(zone.get().names().get(meant))
+                .map(listed -> gate.service(name, listed))
+                .or(() -> gate.container(name, stack))
                 .map(all -> all.stream()
                         .filter(address -> leadsSomewhere(id, address))
                         .flatMap(address ->
                                 Stream.concat(Stream.of(Inet.of(address)), ipv6.of(id, address).map(Inet::of).stream()))
                         .toList());
+    }
+
+    /** The engine names most networks by their ID, and that is the suffix in its own answers to reverse lookups. */
+    @Override
+    public List<String> domains(String network) {
+        return Stream.concat(nameOf(network).stream(), Stream.of(network))
+                .map(domain -> domain.toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    private Optional<String> nameOf(String network) {
+        return Optional.ofNullable(picture.networks().get(new NetworkId(network)))
+                .map(known -> known.spec().name());
     }
 
     private boolean isShared(String network, DnsZone zone) {
@@ -103,14 +127,24 @@ final class PictureNames implements Directory {
                         .flatMap(subnet -> Ipv6Address.parse(text).flatMap(subnet::ipv4)));
     }
 
-    /** As container names are: service, slot or node, task; what is no name of a host is left out. */
+    /** {@code CONTAINER.NETWORK}, as Docker answers; empty if that is not a valid host name. */
     @Override
     public Optional<String> host(String network, InetAddress address) {
         return ipv4(network, address)
-                .flatMap(here::get)
-                .filter(found -> found.network().value().equals(network))
-                .map(found -> Labels.containerName(found.task()))
+                .flatMap(found -> containerName(new NetworkId(network), found))
+                .flatMap(container -> nameOf(network).map(domain -> container + "." + domain))
                 .filter(name ->
                         name.length() <= NAME_MOST && HOST_NAME.matcher(name).matches());
+    }
+
+    /** Older managers send no hosts; the node then still knows its own tasks. */
+    private Optional<String> containerName(NetworkId network, Ipv4Address address) {
+        return hosts.of(network)
+                .all()
+                .get(address)
+                .map(DnsHost::name)
+                .or(() -> here.get(address)
+                        .filter(found -> found.network().equals(network))
+                        .map(found -> Labels.containerName(found.task())));
     }
 }

@@ -32,9 +32,12 @@ import java.util.TreeSet;
 /** What the node's firewall must hold for a picture. */
 final class PictureRules {
     private final NodePicture cluster;
+    private final StartingRoutes starting;
 
-    PictureRules(NodePicture cluster) {
+    /** {@code hosts}: the index of that picture. */
+    PictureRules(NodePicture cluster, HostIndex hosts) {
         this.cluster = cluster;
+        this.starting = new StartingRoutes(cluster, hosts);
     }
 
     /**
@@ -66,7 +69,8 @@ final class PictureRules {
                                 Bridge.name(network.id()),
                                 subnet,
                                 network.spec().internal(),
-                                services(addresses, network.id(), subnet))))
+                                services(addresses, network.id(), subnet),
+                                starting.on(network.id(), addresses))))
                 .toList();
         return bridges.isEmpty()
                 ? Ipv6Rules.NONE
@@ -123,6 +127,7 @@ final class PictureRules {
                 network.gateway(),
                 network.spec().internal(),
                 network.range(),
-                cluster.services().getOrDefault(network.id(), Table.empty()));
+                cluster.services().getOrDefault(network.id(), Table.empty()),
+                starting.on(network.id()));
     }
 }

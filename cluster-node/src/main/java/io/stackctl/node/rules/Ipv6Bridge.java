@@ -1,5 +1,6 @@
 package io.stackctl.node.rules;
 
+import io.stackctl.cluster.Table;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv6Address;
 import io.stackctl.spec.Ipv6Subnet;
@@ -13,9 +14,20 @@ import java.util.SortedMap;
  * @param name of its bridge
  * @param internal its containers reach nothing but each other
  * @param services service address to the addresses of the tasks behind it; none: it refuses at once
+ * @param starting the exceptions to that refusal, by service address
  */
 public record Ipv6Bridge(
-        String name, Ipv6Subnet subnet, boolean internal, SortedMap<Ipv6Address, List<Ipv6Address>> services) {
+        String name,
+        Ipv6Subnet subnet,
+        boolean internal,
+        SortedMap<Ipv6Address, List<Ipv6Address>> services,
+        Table<Ipv6Address, StartingTasks<Ipv6Address>> starting) {
+    /** Without starting tasks. */
+    public Ipv6Bridge(
+            String name, Ipv6Subnet subnet, boolean internal, SortedMap<Ipv6Address, List<Ipv6Address>> services) {
+        this(name, subnet, internal, services, Table.empty());
+    }
+
     public Ipv6Bridge {
         services = Immutable.sorted((Map<Ipv6Address, List<Ipv6Address>>) services);
     }

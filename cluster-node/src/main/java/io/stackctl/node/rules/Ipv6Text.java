@@ -4,6 +4,7 @@ import io.stackctl.cluster.Table;
 import io.stackctl.node.tunnel.ConnectionMark;
 import io.stackctl.spec.Ipv6Address;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /*
@@ -114,9 +115,12 @@ final class Ipv6Text {
     private void services(Ipv6Bridge bridge) {
         bridge.services().forEach((service, tasks) -> {
             put("addresses", service.toString(), "");
-            if (!tasks.isEmpty()) {
+            var spread = tasks.isEmpty()
+                    ? bridge.starting().get(service).map(starting -> starting.spread(FAMILY, first))
+                    : Optional.of(new Spread(first, tasks));
+            if (spread.isPresent()) {
                 put("services", quoted(bridge.name()) + " . " + service, "goto " + chain(service));
-                spreads = spreads.with(chain(service), new Spread(first, tasks));
+                spreads = spreads.with(chain(service), spread.get());
             }
         });
     }

@@ -96,23 +96,38 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
                     bridge.services().forEach((address, _) -> removeService(name, address));
                 }
             });
-            after.forEach((name, bridge) -> Optional.ofNullable(before.get(name))
-                    .map(BridgeRules::services)
-                    .orElse(Table.empty())
-                    .forEachChange(
-                            bridge.services(),
-                            (address, tasks) -> putService(name, address, tasks),
-                            address -> removeService(name, address)));
+            after.forEach((name, bridge) -> {
+                var known = Optional.ofNullable(before.get(name));
+                known.map(BridgeRules::services)
+                        .orElse(Table.empty())
+                        .forEachChange(
+                                bridge.services(),
+                                (address, _) -> putService(bridge, address),
+                                address -> removeService(name, address));
+                known.map(BridgeRules::starting)
+                        .orElse(Table.empty())
+                        .forEachChange(
+                                bridge.starting(),
+                                (address, _) -> putService(bridge, address),
+                                address -> putService(bridge, address));
+            });
         }
 
-        private void putService(String bridge, Ipv4Address address, List<Ipv4Address> tasks) {
-            put("addresses", address.toString(), "");
+        private void putService(BridgeRules bridge, Ipv4Address address) {
+            var tasks = bridge.services().get(address);
             if (tasks.isEmpty()) {
-                remove("services", quoted(bridge) + " . " + address);
+                return;
+            }
+            put("addresses", address.toString(), "");
+            var spread = tasks.get().isEmpty()
+                    ? bridge.starting().get(address).map(starting -> starting.spread("ip", first))
+                    : Optional.of(new Spread(first, tasks.get()));
+            if (spread.isEmpty()) {
+                remove("services", quoted(bridge.name()) + " . " + address);
                 spreads = spreads.without(service(address));
             } else {
-                put("services", quoted(bridge) + " . " + address, "goto " + service(address));
-                spreads = spreads.with(service(address), new Spread(first, tasks));
+                put("services", quoted(bridge.name()) + " . " + address, "goto " + service(address));
+                spreads = spreads.with(service(address), spread.get());
             }
         }
 

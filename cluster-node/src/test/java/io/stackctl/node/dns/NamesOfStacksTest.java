@@ -65,6 +65,19 @@ class NamesOfStacksTest {
         assertThat(found(LONE, "db")).containsExactlyInAnyOrder(address(1), address(2));
     }
 
+    @Test
+    void aNetworkSuffixSelectsThatNetwork() {
+        assertThat(found(SHOP, "db.own")).containsExactly(address(9));
+        assertThat(found(SHOP, "db.shared")).containsExactlyInAnyOrder(address(1), address(2));
+        assertThat(found(BLOG, "db.shared")).containsExactly(address(1));
+    }
+
+    @Test
+    void theSuffixOfAnotherNetworkIsUnknown() {
+        assertThat(names.find(BLOG, new Question("db.own", DnsRecordType.A.intValue(), Query.CLASS_IN, 0)))
+                .isEqualTo(new Names.Found.Unknown());
+    }
+
     private static InetAddress address(int last) {
         return InetAddress.ofLiteral("10.1.0." + last);
     }

@@ -3,11 +3,18 @@ package io.stackctl.node.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReverseNameTest {
+    @Test
+    void aPlainAddressIsReadAsBusyboxSendsIt() {
+        assertThat(ReverseName.address("10.0.1.5")).contains(InetAddress.ofLiteral("10.0.1.5"));
+        assertThat(ReverseName.address("10.0.1.example")).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "4.3.2.1.in-addr.arpa, 1.2.3.4",

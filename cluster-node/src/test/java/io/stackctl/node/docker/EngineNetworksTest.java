@@ -174,7 +174,7 @@ class EngineNetworksTest {
                         new AttachedContainer(
                                 new NetworkId("n1"),
                                 Ipv4Address.parse("10.9.0.241").orElseThrow(),
-                                List.of("db", "shop-db-1")),
+                                List.of("shop-db-1", "db")),
                         "0e:00:00:00:00:01"));
     }
 

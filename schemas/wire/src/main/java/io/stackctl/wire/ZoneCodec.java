@@ -1,8 +1,11 @@
 package io.stackctl.wire;
 
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.Table;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.view.AddressChange;
+import io.stackctl.view.DnsHost;
 import io.stackctl.view.DnsZone;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.view.ZoneDelta;
@@ -32,25 +35,38 @@ final class ZoneCodec {
             for (var name : zone.getNamesList()) {
                 names.put(name.getName(), List.copyOf(Decoding.each(name.getAddressesList(), PictureCodec::address)));
             }
-            zones.put(new NetworkId(zone.getNetworkId()), new DnsZone(names));
+            var hosts = Table.<Ipv4Address, DnsHost>empty();
+            for (var host : DnsHostCodec.fromMessages(zone.getHostsList()).entrySet()) {
+                hosts = hosts.with(host.getKey(), host.getValue());
+            }
+            zones.put(new NetworkId(zone.getNetworkId()), new DnsZone(names, hosts));
         }
         return zones;
     }
 
-    static SortedMap<NetworkId, ZoneDelta> changes(Assignments message) {
+    static SortedMap<NetworkId, ZoneDelta> changes(Assignments message) throws DecodeException {
         var zones = new TreeMap<NetworkId, ZoneDelta>();
         for (var zone : message.getZoneChangesList()) {
             var names = new TreeMap<String, AddressChange>();
             for (var name : zone.getNamesList()) {
                 names.put(name.getName(), Scalars.change(name.getAddedList(), name.getGoneList()));
             }
-            zones.put(new NetworkId(zone.getNetworkId()), new ZoneDelta(names, new TreeSet<>(zone.getRemovedList())));
+            zones.put(
+                    new NetworkId(zone.getNetworkId()),
+                    new ZoneDelta(
+                            names,
+                            new TreeSet<>(zone.getRemovedList()),
+                            DnsHostCodec.fromMessages(zone.getHostsList()),
+                            Immutable.sorted(zone.getRemovedHostsList().stream()
+                                    .map(Ipv4Address::new)
+                                    .toList())));
         }
         return zones;
     }
 
     private static ZoneMessage zone(NetworkId id, DnsZone zone) {
         var message = ZoneMessage.newBuilder().setNetworkId(id.value());
+        zone.hosts().forEach((address, host) -> message.addHosts(DnsHostCodec.toMessage(address, host)));
         zone.names()
                 .forEach((name, addresses) -> message.addNames(NameMessage.newBuilder()
                         .setName(name)
@@ -61,6 +77,8 @@ final class ZoneCodec {
 
     private static ZoneChangeMessage change(NetworkId id, ZoneDelta delta) {
         var message = ZoneChangeMessage.newBuilder().setNetworkId(id.value()).addAllRemoved(delta.removed());
+        delta.hosts().forEach((address, host) -> message.addHosts(DnsHostCodec.toMessage(address, host)));
+        delta.removedHosts().forEach(address -> message.addRemovedHosts(address.bits()));
         delta.changed()
                 .forEach((name, change) -> message.addNames(NameChangeMessage.newBuilder()
                         .setName(name)

@@ -42,7 +42,7 @@ class ChangeCostTest {
         assertThat(new PictureNames(picture, clients.next(picture)).client(Inet.of(LargeCluster.underlay(0))))
                 .isEmpty();
         var served = new ServedPorts(OwnNode.of(picture)).rules(Set.of(), true, Forwarding.ALL);
-        assertThat(new PictureRules(picture)
+        assertThat(new PictureRules(picture, clients.next(picture).hosts())
                         .with(Immutable.sorted(List.<GuestNetwork>of()), 0, served, Forwarding.ALL)
                         .bridges())
                 .hasSize(1);

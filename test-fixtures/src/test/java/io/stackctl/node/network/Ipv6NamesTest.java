@@ -108,7 +108,7 @@ class Ipv6NamesTest {
     private static String ipv6(PictureNames names, String name) {
         return String.join(
                 " ",
-                names.addresses("shop", name, Optional.empty()).orElseThrow().stream()
+                names.addresses("shop", name, Optional.empty(), Optional.empty()).orElseThrow().stream()
                         .filter(Inet6Address.class::isInstance)
                         .map(InetAddress::getHostAddress)
                         .toList());

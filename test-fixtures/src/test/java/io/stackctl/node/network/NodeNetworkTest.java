@@ -107,7 +107,7 @@ final class NodeNetworkTest {
     private static List<InetAddress> addresses(PictureBuilder picture) {
         var built = picture.build();
         return new PictureNames(built, NodeClients.NONE.next(built))
-                .addresses("shop", "web", Optional.empty())
+                .addresses("shop", "web", Optional.empty(), Optional.empty())
                 .orElseThrow();
     }
 }

@@ -106,6 +106,26 @@ class Ipv6TableTest {
     }
 
     @Test
+    void startingTasksTakeConnectionsOfTheirPeersOnly() throws IOException {
+        var idle = rules();
+        var shop = idle.bridges().getFirst();
+        var starting = shop.starting()
+                .with(
+                        address(SERVICE),
+                        new StartingTasks<>(List.of(address("fd00:5::4")), List.of(address("fd00:5::2"))));
+
+        table.hold(new Ipv6Rules(
+                List.of(new Ipv6Bridge(SHOP, shop.subnet(), false, shop.services(), starting)),
+                idle.guests(),
+                idle.ports(),
+                idle.tasks(),
+                idle.held()));
+
+        assertThat(ask("client", SERVICE, 80, 1)).containsExactly("one fd00:5::4");
+        assertThat(ask("two", SERVICE, 80, 1)).containsExactly("refused");
+    }
+
+    @Test
     void aServiceAddressLeadsToEachTaskInTurnAndRefusesWithoutAny() throws IOException {
         table.hold(rules("fd00:5::2", "fd00:5::3"));
         assertThat(ask("client", SERVICE, 80, 4))

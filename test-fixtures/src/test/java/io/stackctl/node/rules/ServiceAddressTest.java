@@ -93,6 +93,36 @@ class ServiceAddressTest {
         assertThat(hosts.ask("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
     }
 
+    @Test
+    void startingTasksTakeConnectionsOfTheirPeersOnly() throws IOException {
+        firewall.hold(rules());
+        firewall.hold(startingFor("10.5.0.4"));
+        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.4");
+        assertThat(hosts.ask("two", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
+
+        firewall.hold(startingFor("10.5.0.3"));
+        assertThat(hosts.ask("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
+        assertThat(hosts.ask("two", "udp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.3");
+
+        firewall.hold(rules());
+        assertThat(hosts.ask("two", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
+    }
+
+    private static NodeRules startingFor(String peer) {
+        var idle = rules();
+        var bridge = idle.bridges().getFirst();
+        var starting = bridge.starting()
+                .with(SERVICE, new StartingTasks<>(List.of(address(peer)), List.of(address("10.5.0.2"))));
+        return new NodeRules(
+                idle.ways(),
+                idle.guests(),
+                List.of(new BridgeRules(
+                        BRIDGE, bridge.gateway(), false, Optional.empty(), bridge.services(), starting)),
+                0,
+                List.of(),
+                idle.tasks());
+    }
+
     /** As the user said for the port that it publishes: the daemon's socket has these connections until somebody serves. */
     @Test
     void aServiceThatNobodyServesHoldsItsPortAndRefusesAllOthers() throws IOException {

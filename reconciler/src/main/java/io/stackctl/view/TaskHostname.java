@@ -1,0 +1,74 @@
+package io.stackctl.view;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Task;
+import io.stackctl.spec.EndpointMode;
+import io.stackctl.spec.Healthcheck;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.template.GoTemplate;
+import io.stackctl.template.TemplateException;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The hostname of a task's container, as far as it is a DNS name. */
+final class TaskHostname {
+    /** The longest hostname that Linux accepts. */
+    private static final int LONGEST = 64;
+
+    /** Far above what a hostname needs. Managers expand the template at every change of a task. */
+    private static final long TEMPLATE_WORK = 16 << 10;
+
+    private TaskHostname() {}
+
+    /** In lower case. Empty without a {@code hostname}, and for a template that fails: the agent rejects that task. */
+    static Optional<String> of(ClusterState state, Task task, ServiceSpec spec) {
+        return spec.container()
+                .naming()
+                .hostname()
+                .filter(_ -> !isOneOff(spec))
+                .flatMap(text -> text.contains("{{")
+                        ? task.node().flatMap(state.nodes()::get).flatMap(node -> expanded(text, task, spec, node))
+                        : Optional.of(text))
+                // DnsZone reserves the slash.
+                .filter(name -> !name.isEmpty()
+                        && name.length() <= LONGEST
+                        && DnsZone.stack(name).isEmpty())
+                .map(name -> name.toLowerCase(Locale.ROOT));
+    }
+
+    /** Whether templates expand the same for tasks on that node in both states. */
+    static boolean unchanged(ClusterState before, ClusterState after, NodeId id) {
+        var was = before.nodes().get(id).map(Node::description);
+        var is = after.nodes().get(id).map(Node::description);
+        return was.map(Node.Description::hostname).equals(is.map(Node.Description::hostname))
+                && was.map(Node.Description::platform).equals(is.map(Node.Description::platform));
+    }
+
+    /** A spec from {@link RunOnce#like} copies the hostname of a service, and must not receive that service's connections. */
+    private static boolean isOneOff(ServiceSpec spec) {
+        return spec.restart().condition() == Restart.Condition.NONE
+                && spec.endpointMode() == EndpointMode.DNSRR
+                && spec.container().healthcheck().equals(Optional.of(Healthcheck.OFF))
+                && spec.networks().stream()
+                        .allMatch(attachment -> attachment.aliases().isEmpty());
+    }
+
+    private static Optional<String> expanded(String template, Task task, ServiceSpec spec, Node node) {
+        var data = TaskPlaceholders.data(
+                task.key(),
+                task.slot(),
+                spec,
+                node.id(),
+                node.description().hostname(),
+                node.description().platform());
+        try {
+            return Optional.of(
+                    GoTemplate.parse(template, TaskPlaceholders.FUNCTIONS).applyStrictly(data, TEMPLATE_WORK));
+        } catch (TemplateException _) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.stackctl.view;
+
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Platform;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.template.TemplateException;
+import io.stackctl.template.TemplateFunction;
+import io.stackctl.template.Value;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SortedMap;
+
+/** What templates in a service spec can refer to. Agents expand them for the container, managers for the task's DNS name. */
+public final class TaskPlaceholders {
+    /** The functions that such templates have besides Go's own. */
+    public static final SortedMap<String, TemplateFunction> FUNCTIONS =
+            Immutable.sorted(Collections.<String, TemplateFunction>singletonMap("join", TaskPlaceholders::join));
+
+    private TaskPlaceholders() {}
+
+    /** {@code <service>.<slot>.<task>}, with the node ID as the slot of a global service, as in swarm mode. */
+    public static String containerName(String service, Slot slot, TaskId task) {
+        return service + "." + slot.suffix() + "." + task.value();
+    }
+
+    /** The value of {@code .} for one task; {@code hostname} and {@code platform} are those of its node. */
+    public static Value data(
+            TaskKey task, Slot slot, ServiceSpec spec, NodeId node, String hostname, Platform platform) {
+        var data = new LinkedHashMap<String, Value>();
+        var ofNode = new LinkedHashMap<String, Value>();
+        var ofPlatform = new LinkedHashMap<String, Value>();
+        ofPlatform.put("Architecture", Value.of(platform.architecture()));
+        ofPlatform.put("OS", Value.of(platform.os()));
+        ofNode.put("Hostname", Value.of(hostname));
+        ofNode.put("ID", Value.of(node.value()));
+        ofNode.put("Platform", new Value.Struct(ofPlatform));
+        data.put("Node", new Value.Struct(ofNode));
+
+        var ofService = new LinkedHashMap<String, Value>();
+        ofService.put("ID", Value.of(task.service().value()));
+        ofService.put("Labels", Value.of(spec.labels()));
+        ofService.put("Name", Value.of(spec.name()));
+        data.put("Service", new Value.Struct(ofService));
+
+        var ofTask = new LinkedHashMap<String, Value>();
+        ofTask.put("ID", Value.of(task.task().value()));
+        ofTask.put("Name", Value.of(containerName(spec.name(), slot, task.task())));
+        ofTask.put("Slot", Value.of(slot.suffix()));
+        data.put("Task", new Value.Struct(ofTask));
+        return new Value.Struct(data);
+    }
+
+    /** Unlike the {@code join} of {@code --format}, this takes the separator first, followed by strings. */
+    private static Value join(List<Value> arguments) {
+        if (arguments.isEmpty()) {
+            throw TemplateException.executing("join needs a separator");
+        }
+        var texts = arguments.stream().map(Value::text).toList();
+        return Value.of(String.join(texts.getFirst(), texts.subList(1, texts.size())));
+    }
+}
