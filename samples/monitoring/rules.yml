@@ -54,3 +54,10 @@ groups:
         annotations:
           summary: "Changes take {{ $value | humanizeDuration }} to reach most managers"
           description: "The disks of the managers, or the network between them, are slow."
+
+      - alert: Quarantined
+        expr: max(stackctl_quarantines) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} stacks or services are quarantined after an internal error"
+          description: "Their containers keep running, but failed tasks are not replaced. Run stackctl doctor."

@@ -29,6 +29,10 @@ final class DaemonSigns implements AutoCloseable {
         supervisor = Supervisor.told(environment, loops, daemon::alive);
     }
 
+    Measured measured() {
+        return daemon;
+    }
+
     @Override
     public void close() {
         supervisor.ifPresent(Supervisor::close);

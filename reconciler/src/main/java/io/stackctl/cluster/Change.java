@@ -44,6 +44,10 @@ public sealed interface Change {
 
     record RemoveLogins(ServiceId service) implements Change {}
 
+    record PutQuarantine(Quarantine quarantine) implements Change {}
+
+    record RemoveQuarantine(Workload workload) implements Change {}
+
     record PutAnswer(RequestId request, Answered answered) implements Change {}
 
     /** Forgets the answers that were given up to a revision, that one included. */

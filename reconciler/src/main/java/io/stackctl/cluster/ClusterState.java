@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param at the time of the last transaction
  * @param logins with what nodes log in to registries, by service; not a part of its specs, which are compared and shown
  * @param trust empty before the first transaction
+ * @param quarantines what the leader has quarantined, so that every manager can report it
  */
 public record ClusterState(
         Revision revision,
@@ -27,7 +28,43 @@ public record ClusterState(
         Table<ConfigId, StoredConfig> configs,
         Table<ServiceId, ServiceLogins> logins,
         Answers requests,
-        Optional<Trust> trust) {
+        Optional<Trust> trust,
+        Table<Workload, Quarantine> quarantines) {
+
+    /** A state without quarantines. */
+    public ClusterState(
+            Revision revision,
+            Instant at,
+            ClusterSettings settings,
+            Table<NodeId, Node> nodes,
+            Table<StackId, Stack> stacks,
+            Table<ServiceId, Service> services,
+            Table<SpecKey, ServiceSpec> specs,
+            TaskTable tasks,
+            Table<NetworkId, Network> networks,
+            Table<SecretId, StoredSecret> secrets,
+            Table<ConfigId, StoredConfig> configs,
+            Table<ServiceId, ServiceLogins> logins,
+            Answers requests,
+            Optional<Trust> trust) {
+        this(
+                revision,
+                at,
+                settings,
+                nodes,
+                stacks,
+                services,
+                specs,
+                tasks,
+                networks,
+                secrets,
+                configs,
+                logins,
+                requests,
+                trust,
+                Table.empty());
+    }
+
     public static final ClusterState EMPTY = new ClusterState(
             Revision.ZERO,
             Instant.EPOCH,
@@ -84,15 +121,18 @@ public record ClusterState(
             case Change.RemoveTask(var key) -> tasks(tasks.without(key));
             case Change.PutNetwork(var network) -> networks(networks.with(network.id(), network));
             case Change.RemoveNetwork(var id) -> networks(networks.without(id));
-            case Change.PutSecret(var secret) -> secrets(secrets.with(secret.id(), secret));
-            case Change.RemoveSecret(var id) -> secrets(secrets.without(id));
-            case Change.PutConfig(var config) -> configs(configs.with(config.id(), config));
-            case Change.RemoveConfig(var id) -> configs(configs.without(id));
+            case Change.PutSecret(var secret) -> contents(secrets.with(secret.id(), secret), configs);
+            case Change.RemoveSecret(var id) -> contents(secrets.without(id), configs);
+            case Change.PutConfig(var config) -> contents(secrets, configs.with(config.id(), config));
+            case Change.RemoveConfig(var id) -> contents(secrets, configs.without(id));
             case Change.PutLogins(var given) -> logins(logins.with(given.service(), given));
             case Change.RemoveLogins(var id) -> logins(logins.without(id));
             case Change.PutAnswer(var request, var answered) ->
                 at(revision, at, requests.with(List.of(request), answered));
             case Change.RemoveAnswers(var through) -> at(revision, at, requests.after(through));
+            case Change.PutQuarantine(var quarantine) ->
+                quarantines(quarantines.with(quarantine.workload(), quarantine));
+            case Change.RemoveQuarantine(var workload) -> quarantines(quarantines.without(workload));
             case Change.NoteUse _ -> this;
         };
     }
@@ -111,6 +151,7 @@ public record ClusterState(
                         configs.values().map(Change.PutConfig::new),
                         logins.values().map(Change.PutLogins::new),
                         tasks.values().map(Change.PutTask::new),
+                        quarantines.values().map(Change.PutQuarantine::new),
                         requests.keys()
                                 .map(key -> new Change.PutAnswer(
                                         key, requests.get(key).orElseThrow())))
@@ -142,68 +183,193 @@ public record ClusterState(
 
     private ClusterState at(Revision revised, Instant time, Answers answers) {
         return new ClusterState(
-                revised, time, settings, nodes, stacks, services, specs, tasks, networks, secrets, configs, logins,
-                answers, trust);
+                revised,
+                time,
+                settings,
+                nodes,
+                stacks,
+                services,
+                specs,
+                tasks,
+                networks,
+                secrets,
+                configs,
+                logins,
+                answers,
+                trust,
+                quarantines);
     }
 
     private ClusterState settings(ClusterSettings value) {
         return new ClusterState(
-                revision, at, value, nodes, stacks, services, specs, tasks, networks, secrets, configs, logins,
-                requests, trust);
+                revision,
+                at,
+                value,
+                nodes,
+                stacks,
+                services,
+                specs,
+                tasks,
+                networks,
+                secrets,
+                configs,
+                logins,
+                requests,
+                trust,
+                quarantines);
     }
 
     private ClusterState nodes(Table<NodeId, Node> table) {
         return new ClusterState(
-                revision, at, settings, table, stacks, services, specs, tasks, networks, secrets, configs, logins,
-                requests, trust);
+                revision,
+                at,
+                settings,
+                table,
+                stacks,
+                services,
+                specs,
+                tasks,
+                networks,
+                secrets,
+                configs,
+                logins,
+                requests,
+                trust,
+                quarantines);
     }
 
     private ClusterState stacks(Table<StackId, Stack> table) {
         return new ClusterState(
-                revision, at, settings, nodes, table, services, specs, tasks, networks, secrets, configs, logins,
-                requests, trust);
+                revision,
+                at,
+                settings,
+                nodes,
+                table,
+                services,
+                specs,
+                tasks,
+                networks,
+                secrets,
+                configs,
+                logins,
+                requests,
+                trust,
+                quarantines);
     }
 
     private ClusterState services(Table<ServiceId, Service> table) {
         return new ClusterState(
-                revision, at, settings, nodes, stacks, table, specs, tasks, networks, secrets, configs, logins,
-                requests, trust);
+                revision,
+                at,
+                settings,
+                nodes,
+                stacks,
+                table,
+                specs,
+                tasks,
+                networks,
+                secrets,
+                configs,
+                logins,
+                requests,
+                trust,
+                quarantines);
     }
 
     private ClusterState specs(Table<SpecKey, ServiceSpec> table) {
         return new ClusterState(
-                revision, at, settings, nodes, stacks, services, table, tasks, networks, secrets, configs, logins,
-                requests, trust);
+                revision,
+                at,
+                settings,
+                nodes,
+                stacks,
+                services,
+                table,
+                tasks,
+                networks,
+                secrets,
+                configs,
+                logins,
+                requests,
+                trust,
+                quarantines);
     }
 
     private ClusterState tasks(TaskTable table) {
         return new ClusterState(
-                revision, at, settings, nodes, stacks, services, specs, table, networks, secrets, configs, logins,
-                requests, trust);
+                revision,
+                at,
+                settings,
+                nodes,
+                stacks,
+                services,
+                specs,
+                table,
+                networks,
+                secrets,
+                configs,
+                logins,
+                requests,
+                trust,
+                quarantines);
     }
 
     private ClusterState networks(Table<NetworkId, Network> table) {
         return new ClusterState(
-                revision, at, settings, nodes, stacks, services, specs, tasks, table, secrets, configs, logins,
-                requests, trust);
+                revision,
+                at,
+                settings,
+                nodes,
+                stacks,
+                services,
+                specs,
+                tasks,
+                table,
+                secrets,
+                configs,
+                logins,
+                requests,
+                trust,
+                quarantines);
     }
 
-    private ClusterState secrets(Table<SecretId, StoredSecret> table) {
+    private ClusterState contents(
+            Table<SecretId, StoredSecret> secretTable, Table<ConfigId, StoredConfig> configTable) {
         return new ClusterState(
-                revision, at, settings, nodes, stacks, services, specs, tasks, networks, table, configs, logins,
-                requests, trust);
-    }
-
-    private ClusterState configs(Table<ConfigId, StoredConfig> table) {
-        return new ClusterState(
-                revision, at, settings, nodes, stacks, services, specs, tasks, networks, secrets, table, logins,
-                requests, trust);
+                revision,
+                at,
+                settings,
+                nodes,
+                stacks,
+                services,
+                specs,
+                tasks,
+                networks,
+                secretTable,
+                configTable,
+                logins,
+                requests,
+                trust,
+                quarantines);
     }
 
     private ClusterState logins(Table<ServiceId, ServiceLogins> table) {
         return new ClusterState(
-                revision, at, settings, nodes, stacks, services, specs, tasks, networks, secrets, configs, table,
-                requests, trust);
+                revision,
+                at,
+                settings,
+                nodes,
+                stacks,
+                services,
+                specs,
+                tasks,
+                networks,
+                secrets,
+                configs,
+                table,
+                requests,
+                trust,
+                quarantines);
     }
 
     private ClusterState trust(Trust value) {
@@ -221,6 +387,13 @@ public record ClusterState(
                 configs,
                 logins,
                 requests,
-                Optional.of(value));
+                Optional.of(value),
+                quarantines);
+    }
+
+    private ClusterState quarantines(Table<Workload, Quarantine> table) {
+        return new ClusterState(
+                revision, at, settings, nodes, stacks, services, specs, tasks, networks, secrets, configs, logins,
+                requests, trust, table);
     }
 }

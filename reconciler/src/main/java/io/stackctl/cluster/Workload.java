@@ -3,6 +3,7 @@ package io.stackctl.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+
 /** The unit in which a bug is contained: a stack with everything in it, or a service that belongs to no stack. */
 public sealed interface Workload extends Comparable<Workload> {
 
@@ -34,7 +35,10 @@ public sealed interface Workload extends Comparable<Workload> {
         return switch (this) {
             case OfStack(var id) -> state.stacks().get(id).map(Stack::name);
             case OfService(var id) ->
-                state.services().get(id).filter(service -> service.stack().isEmpty()).map(Service::name);
+                state.services()
+                        .get(id)
+                        .filter(service -> service.stack().isEmpty())
+                        .map(Service::name);
         };
     }
 

@@ -5,9 +5,11 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.Workload;
 import io.stackctl.event.ClusterEvent.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,6 +75,8 @@ public final class ClusterEvents {
                         before.configs().contains(config.id()));
             case Change.RemoveConfig(var id) ->
                 before.configs().get(id).ifPresent(it -> removed(Kind.CONFIG, id.value(), it.name()));
+            case Change.PutQuarantine(var quarantine) -> quarantine(quarantine.workload());
+            case Change.RemoveQuarantine(var workload) -> quarantine(workload);
             case Change.NoteUse(var task, var use, var user) -> TaskEvents.used(this, task, use, user);
             case Change.PutSettings _,
                     Change.PutTrust _,
@@ -129,6 +133,26 @@ public final class ClusterEvents {
 
     private void removed(Kind type, String id, String name) {
         add(type, "remove", id, name, Place.NONE, "");
+    }
+
+    private void quarantine(Workload workload) {
+        var was = before.quarantines().get(workload);
+        var is = after.quarantines().get(workload);
+        if (!was.equals(is) && first("quarantine " + workload.kind(), workload.key())) {
+            is.ifPresentOrElse(
+                    begun -> tell(begun, "quarantine", begun.reason()),
+                    () -> was.ifPresent(lifted -> tell(lifted, "unquarantine", "")));
+        }
+    }
+
+    private void tell(Quarantine quarantine, String action, String message) {
+        var name = quarantine.name();
+        switch (quarantine.workload()) {
+            case Workload.OfStack(var id) ->
+                add(Kind.STACK, action, id.value(), name, new Place(name, "", ""), message);
+            case Workload.OfService(var id) ->
+                add(Kind.SERVICE, action, id.value(), name, new Place("", name, ""), message);
+        }
     }
 
     private void stack(StackId id) {

@@ -1,18 +1,18 @@
 package io.stackctl.reconcile;
 
-import java.util.Collections;
-import io.stackctl.spec.ServiceSpec;
-import java.util.SortedMap;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.Subnet;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,12 +29,12 @@ final class AddressBook {
     private static final int SMALL_PART = 28;
 
     private final TreeMap<NetworkId, BitSet> held = new TreeMap<>();
-    
-/** The fixed addresses of current specs; nothing else gets one. */
-private final TreeMap<NetworkId, SortedSet<Ipv4Address>> reserved = new TreeMap<>();
 
-/** The fixed addresses of all stored specs, which a rollback or a waiting deploy can need; given to others last. */
-private final TreeMap<NetworkId, SortedSet<Ipv4Address>> avoided = new TreeMap<>();
+    /** The fixed addresses of current specs; nothing else gets one. */
+    private final TreeMap<NetworkId, SortedSet<Ipv4Address>> reserved = new TreeMap<>();
+
+    /** The fixed addresses of all stored specs, which a rollback or a waiting deploy can need; given to others last. */
+    private final TreeMap<NetworkId, SortedSet<Ipv4Address>> avoided = new TreeMap<>();
 
     /** Walks all tasks once for the networks that are not known yet. */
     void learn(ClusterState state, Collection<NetworkId> networks) {
@@ -59,8 +59,8 @@ private final TreeMap<NetworkId, SortedSet<Ipv4Address>> avoided = new TreeMap<>
                 }
             });
             noteFixed(state.spec(service), names, reserved);
-}
-state.specs().forEach(spec -> noteFixed(spec, names, avoided));
+        }
+        state.specs().forEach(spec -> noteFixed(spec, names, avoided));
         for (var tasks : state.tasks().byService()) {
             for (var task : tasks) {
                 if (task.alive()) {
@@ -70,20 +70,26 @@ state.specs().forEach(spec -> noteFixed(spec, names, avoided));
         }
     }
 
-    private static void noteFixed(ServiceSpec spec, SortedMap<String, NetworkId> networks, SortedMap<NetworkId, SortedSet<Ipv4Address>> into) {
-for (var attachment : spec.networks()) {
-var network = networks.get(attachment.network());
-if (network != null) {
-attachment.address().ifPresent(address -> into.computeIfAbsent(network, _ -> new TreeSet<>()).add(address));
-}
-}
-}
+    private static void noteFixed(
+            ServiceSpec spec,
+            SortedMap<String, NetworkId> networks,
+            SortedMap<NetworkId, SortedSet<Ipv4Address>> into) {
+        for (var attachment : spec.networks()) {
+            var network = networks.get(attachment.network());
+            if (network != null) {
+                attachment
+                        .address()
+                        .ifPresent(address -> into.computeIfAbsent(network, _ -> new TreeSet<>())
+                                .add(address));
+            }
+        }
+    }
 
-private static SortedSet<Ipv4Address> on(Network network, SortedMap<NetworkId, SortedSet<Ipv4Address>> fixed) {
-return fixed.getOrDefault(network.id(), Collections.emptySortedSet());
-}
+    private static SortedSet<Ipv4Address> on(Network network, SortedMap<NetworkId, SortedSet<Ipv4Address>> fixed) {
+        return fixed.getOrDefault(network.id(), Collections.emptySortedSet());
+    }
 
-private void learn(ClusterState state, SortedSet<NetworkId> wanted, Task task) {
+    private void learn(ClusterState state, SortedSet<NetworkId> wanted, Task task) {
         for (var given : task.addresses()) {
             if (wanted.contains(given.network())) {
                 state.networks().get(given.network()).ifPresent(network -> hold(network, given.address()));
@@ -110,10 +116,10 @@ private void learn(ClusterState state, SortedSet<NetworkId> wanted, Task task) {
     /**
      * The next free address after the last one given, from the start again at the end. Never the network's own, its
      * broadcast address, the one kept for a gateway, or a service's fixed address.
- */
-Optional<Ipv4Address> next(Network network) {
-return next(network, on(network, avoided)).or(() -> next(network, on(network, reserved)));
-}
+     */
+    Optional<Ipv4Address> next(Network network) {
+        return next(network, on(network, avoided)).or(() -> next(network, on(network, reserved)));
+    }
 
     /** For the bridge of one more node: the kept address, or the next. */
     Optional<Ipv4Address> gateway(Network network) {
@@ -133,14 +139,14 @@ return next(network, on(network, avoided)).or(() -> next(network, on(network, re
         for (long first = subnet.size() - size; first >= Math.max(size, subnet.size() / 2); first -= size) {
             int held = taken.nextSetBit((int) first);
             var part = new Subnet(subnet.base().plus(first), prefix);
-            if ((held < 0 || held >= first + size) && !part.contains(keptForGateway(network)) && on(network, avoided).stream().noneMatch(part::contains)) {
+            if ((held < 0 || held >= first + size)
+                    && !part.contains(keptForGateway(network))
+                    && on(network, avoided).stream().noneMatch(part::contains)) {
                 return Optional.of(part);
             }
         }
         return Optional.empty();
     }
-
-    
 
     private Optional<Ipv4Address> next(Network network, SortedSet<Ipv4Address> but) {
         var subnet = network.subnet().orElseThrow();

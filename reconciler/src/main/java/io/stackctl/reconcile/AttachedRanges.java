@@ -22,7 +22,8 @@ final class AttachedRanges {
         for (var network : draft.state().networks()) {
             if (!network.spec().attachable()
                     || network.removing()
-                    || network.vxlan().isEmpty() || !draft.reconciles(network.stack())) {
+                    || network.vxlan().isEmpty()
+                    || !draft.reconciles(network.stack())) {
                 continue;
             }
             for (var node : draft.state().nodes()) {

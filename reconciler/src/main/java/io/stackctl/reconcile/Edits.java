@@ -81,6 +81,8 @@ final class Edits {
                     Change.PutSecret _,
                     Change.PutConfig _,
                     Change.PutAnswer _,
+                    Change.PutQuarantine _,
+                    Change.RemoveQuarantine _,
                     Change.NoteUse _ -> throw new IllegalArgumentException("not the reconciler's to change: " + change);
         }
     }

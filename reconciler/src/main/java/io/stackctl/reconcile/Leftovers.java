@@ -73,9 +73,9 @@ final class Leftovers {
         boolean looked = false;
         for (var network : draft.state().networks()) {
             if (!draft.reconciles(network.stack())) {
-    continue;
-}
-var stack = network.stack().flatMap(draft.state().stacks()::get);
+                continue;
+            }
+            var stack = network.stack().flatMap(draft.state().stacks()::get);
             boolean ownerLeft =
                     network.stack().isPresent() && stack.map(Stack::removing).orElse(true);
             if (network.removing() || ownerLeft) {
@@ -136,7 +136,9 @@ var stack = network.stack().flatMap(draft.state().stacks()::get);
     /** Stacks on their way out, when the last of their services is gone; what they own goes with them. */
     static void stacks(Draft draft) {
         for (var stack : draft.state().stacks()) {
-            if (!stack.removing() || !draft.reconciles(stack.id())) { continue; }
+            if (!stack.removing() || !draft.reconciles(stack.id())) {
+                continue;
+            }
             draft.sweepAgain();
             var owned = Optional.of(stack.id());
             boolean networks =
@@ -173,12 +175,18 @@ var stack = network.stack().flatMap(draft.state().stacks()::get);
     static void contents(Draft draft) {
         var references = new References(draft);
         for (var secret : draft.state().secrets()) {
-            if (secret.stack().isPresent() && draft.reconciles(secret.stack()) && ripe(draft, secret.createdAt()) && !references.to(secret)) {
+            if (secret.stack().isPresent()
+                    && draft.reconciles(secret.stack())
+                    && ripe(draft, secret.createdAt())
+                    && !references.to(secret)) {
                 draft.put(new Change.RemoveSecret(secret.id()));
             }
         }
         for (var config : draft.state().configs()) {
-            if (config.stack().isPresent() && draft.reconciles(config.stack()) && ripe(draft, config.createdAt()) && !references.to(config)) {
+            if (config.stack().isPresent()
+                    && draft.reconciles(config.stack())
+                    && ripe(draft, config.createdAt())
+                    && !references.to(config)) {
                 draft.put(new Change.RemoveConfig(config.id()));
             }
         }

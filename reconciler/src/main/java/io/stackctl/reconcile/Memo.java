@@ -1,8 +1,5 @@
 package io.stackctl.reconcile;
 
-import java.util.Collections;
-import java.util.SortedSet;
-import io.stackctl.cluster.Workload;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
@@ -10,11 +7,14 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.Workload;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /*
  * A tick is a function of its inputs, so a service whose inputs are the very objects of the last tick, in which it
@@ -38,18 +38,18 @@ public final class Memo {
     private Optional<ClusterState> looked = Optional.empty();
     private Optional<ClusterState> swept = Optional.empty();
     private Optional<Instant> sweepAt = Optional.empty();
-private SortedSet<Workload> skipped = Collections.emptySortedSet();
+    private SortedSet<Workload> skipped = Collections.emptySortedSet();
 
     /** A memo of nothing: the first tick with it looks at everything. */
     public Memo() {}
 
     /** What has to be looked at now. The services that sleep on are remembered, the others are not any more. */
     Agenda agenda(ClusterState state, Observed observed) {
-if (!skipped.equals(observed.skipped())) {
-    // The last sweep did not cover the workloads that were skipped then.
-    skipped = observed.skipped();
-    swept = Optional.empty();
-}
+        if (!skipped.equals(observed.skipped())) {
+            // The last sweep did not cover the workloads that were skipped then.
+            skipped = observed.skipped();
+            swept = Optional.empty();
+        }
         boolean same = looked.map(before -> sameSurroundings(before, state)).orElse(false);
         // Each write leaves an answer: no reason to look at everything else.
         var answersAt = OldAnswers.due(state.requests());

@@ -1,15 +1,15 @@
 package io.stackctl.reconcile;
 
-import java.util.Collections;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import io.stackctl.cluster.Workload;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Workload;
 import io.stackctl.spec.Immutable;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * What only the leader knows, and what is an input of a tick but never state: the time, and how far each node came.
@@ -18,9 +18,14 @@ import java.util.SortedMap;
  * @param since when this leader was elected
  * @param nodes those with a session; a node that is missing has been silent since this leader began
  * @param timetable of services that have a schedule
-  * @param skipped workloads that the tick must leave alone, for example because they are quarantined
+ * @param skipped workloads that the tick must leave alone, for example because they are quarantined
  */
-public record Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes, Timetable timetable, SortedSet<Workload> skipped) {
+public record Observed(
+        Instant now,
+        Instant since,
+        SortedMap<NodeId, NodeSight> nodes,
+        Timetable timetable,
+        SortedSet<Workload> skipped) {
 
     /** For a tick that reconciles every workload. */
     public Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes, Timetable timetable) {
@@ -42,15 +47,18 @@ public record Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> 
 
     public Observed {
         nodes = Immutable.sorted((Map<NodeId, NodeSight>) nodes);
-skipped = skipped.isEmpty() ? Collections.emptySortedSet() : Collections.unmodifiableSortedSet(new TreeSet<>(skipped));
+        skipped = skipped.isEmpty()
+                ? Collections.emptySortedSet()
+                : Collections.unmodifiableSortedSet(new TreeSet<>(skipped));
     }
 
     public Observed with(Timetable known) {
-        return new Observed(now, since, nodes, known, skipped); }
+        return new Observed(now, since, nodes, known, skipped);
+    }
 
-public Observed skipping(SortedSet<Workload> workloads) {
-    return new Observed(now, since, nodes, timetable, workloads);
-}
+    public Observed skipping(SortedSet<Workload> workloads) {
+        return new Observed(now, since, nodes, timetable, workloads);
+    }
 
     /** When this leader heard of a node last: of one with a session just now, and of none before its election. */
     Instant heard(NodeId node) {

@@ -21,7 +21,10 @@ final class Subnets {
     /** Gives each network that has none a range, as far as there is one that overlaps no other and nothing that a node has. */
     static void give(Draft draft) {
         for (var network : draft.state().networks()) {
-            if (network.subnet().isPresent() || network.removing() || !takesOne(network) || !draft.reconciles(network.stack())) {
+            if (network.subnet().isPresent()
+                    || network.removing()
+                    || !takesOne(network)
+                    || !draft.reconciles(network.stack())) {
                 continue;
             }
             var state = draft.state();

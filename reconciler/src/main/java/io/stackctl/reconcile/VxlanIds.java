@@ -23,7 +23,8 @@ final class VxlanIds {
             if (network.vxlan().isEmpty()
                     && !network.removing()
                     && network.subnet().isPresent()
-                    && reachesNodes(network) && draft.reconciles(network.stack())) {
+                    && reachesNodes(network)
+                    && draft.reconciles(network.stack())) {
                 free(draft.state())
                         .ifPresent(
                                 id -> draft.put(new Change.PutNetwork(network.with(made(draft.state(), network, id)))));

@@ -6,13 +6,11 @@ import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.spec.NetworkAttachment;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -57,15 +55,20 @@ public record Pictures(
 
     /** Looks at the whole state: once, when a manager starts or has loaded a snapshot. */
     public static Pictures of(ClusterState state) {
+        return of(state, ViewGuard.NONE);
+    }
+
+    /** As above; {@code guard} may contain a bug in the views of a single service. */
+    public static Pictures of(ClusterState state, ViewGuard guard) {
         var tasks = Table.<NodeId, Table<TaskKey, TaskAssignment>>empty();
         var endpoints = Endpoints.NONE;
         for (var task : state.tasks().values().toList()) {
-            tasks = with(tasks, state, task);
-            endpoints = endpoints.with(state, task);
+            tasks = GuardedViews.assigned(guard, tasks, state, task);
+            endpoints = GuardedViews.with(guard, endpoints, state, task);
         }
         var services = ServiceAddresses.NONE;
         for (var service : state.services()) {
-            services = services.with(state, service);
+            services = GuardedViews.with(guard, services, state, service);
         }
         var joined = new TreeSet<NetworkId>();
         for (var node : state.nodes()) {
@@ -79,6 +82,7 @@ public record Pictures(
         return new Pictures(state, tasks, Table.empty(), Table.empty())
                 .withZones(DnsHosts.of(Zones.NONE, state))
                 .withServices(
+                        guard,
                         state.services().keys().toList(),
                         new TreeSet<>(),
                         joined,
@@ -92,6 +96,11 @@ public record Pictures(
      * task and then remove it together with its spec.
      */
     public Pictures next(ClusterState after, List<Change> changes) {
+        return next(after, changes, ViewGuard.NONE);
+    }
+
+    /** As above; {@code guard} may contain a bug in the views of a single service. */
+    public Pictures next(ClusterState after, List<Change> changes, ViewGuard guard) {
         var services = new TreeSet<ServiceId>();
         var tasks = new TreeSet<TaskKey>();
         var moved = new TreeSet<NodeId>();
@@ -119,6 +128,8 @@ public record Pictures(
                         Change.PutLogins _,
                         Change.RemoveLogins _,
                         Change.PutAnswer _,
+                        Change.PutQuarantine _,
+                        Change.RemoveQuarantine _,
                         Change.RemoveAnswers _,
                         Change.NoteUse _ -> {}
             }
@@ -142,17 +153,18 @@ public record Pictures(
         for (var key : tasks) {
             var task = after.tasks().get(key);
             placed = without(placed, key, task.flatMap(Task::node));
-            placed = task.isPresent() ? with(placed, after, task.get()) : placed;
+            placed = task.isPresent() ? GuardedViews.assigned(guard, placed, after, task.get()) : placed;
         }
         return new Pictures(after, placed, names, frontends, common)
                 .withZones(DnsHosts.next(common.zones(), state, after, tasks, restated, joined))
                 .withServices(
+                        guard,
                         services,
                         restated,
                         joined,
-                        withBridges(endpoints(attached, after, tasks), after, bridged),
+                        withBridges(endpoints(guard, attached, after, tasks), after, bridged),
                         moved.isEmpty() ? common.nodes() : TransitNodes.of(after),
-                        addresses(after, services));
+                        addresses(guard, after, services));
     }
 
     private Pictures withZones(Zones zones) {
@@ -165,7 +177,7 @@ public record Pictures(
     }
 
     /** As with those of tasks, all old ones go first. */
-    private ServiceAddresses addresses(ClusterState after, SortedSet<ServiceId> touched) {
+    private ServiceAddresses addresses(ViewGuard guard, ClusterState after, SortedSet<ServiceId> touched) {
         var next = common.services();
         for (var id : touched) {
             next = state.services().get(id).map(next::without).orElse(next);
@@ -174,7 +186,7 @@ public record Pictures(
             var put = next;
             next = after.services()
                     .get(id)
-                    .map(service -> put.with(after, service))
+                    .map(service -> GuardedViews.with(guard, put, after, service))
                     .orElse(next);
         }
         return next;
@@ -201,14 +213,17 @@ public record Pictures(
     }
 
     /** An address that one task gives back may be another's by now: so all old ones go first. */
-    private Endpoints endpoints(Endpoints before, ClusterState after, SortedSet<TaskKey> touched) {
+    private Endpoints endpoints(ViewGuard guard, Endpoints before, ClusterState after, SortedSet<TaskKey> touched) {
         var next = before;
         for (var key : touched) {
             next = state.tasks().get(key).map(next::without).orElse(next);
         }
         for (var key : touched) {
             var put = next;
-            next = after.tasks().get(key).map(task -> put.with(after, task)).orElse(next);
+            next = after.tasks()
+                    .get(key)
+                    .map(task -> GuardedViews.with(guard, put, after, task))
+                    .orElse(next);
         }
         return next;
     }
@@ -291,14 +306,6 @@ public record Pictures(
         return ids;
     }
 
-    private static Table<NodeId, Table<TaskKey, TaskAssignment>> with(
-            Table<NodeId, Table<TaskKey, TaskAssignment>> placed, ClusterState state, Task task) {
-        return task.node()
-                .map(node -> placed.with(
-                        node, placed.get(node).orElse(Table.empty()).with(task.key(), Assignments.of(state, task))))
-                .orElse(placed);
-    }
-
     /** Takes a task off the node that it was on, unless it is on {@code still} now as well. */
     private Table<NodeId, Table<TaskKey, TaskAssignment>> without(
             Table<NodeId, Table<TaskKey, TaskAssignment>> placed, TaskKey key, Optional<NodeId> still) {
@@ -316,6 +323,7 @@ public record Pictures(
      */
     @SuppressWarnings("ReferenceEquality") // Another table costs a sort, and is right as well.
     private Pictures withServices(
+            ViewGuard guard,
             Collection<ServiceId> touched,
             SortedSet<ServiceId> restated,
             SortedSet<NetworkId> joined,
@@ -327,9 +335,16 @@ public record Pictures(
         var named = new TreeSet<>(joined);
         for (var id : touched) {
             var service = state.services().get(id);
-            allNames = withNames(allNames, id, service, restated.contains(id), named);
+            var known = allNames;
+            allNames = guard.attempt(
+                    id,
+                    () -> true,
+                    () -> NameTable.with(state, known, id, service, restated.contains(id), named),
+                    () -> known);
             var before = allFrontends.get(id).orElse(List.of());
-            var own = service.map(found -> Frontends.of(state, found, before)).orElse(List.of());
+            var own = service.map(found ->
+                            guard.attempt(id, () -> true, () -> Frontends.of(state, found, before), () -> before))
+                    .orElse(List.of());
             if (!own.equals(before)) {
                 allFrontends = own.isEmpty() ? allFrontends.without(id) : allFrontends.with(id, own);
             }
@@ -339,50 +354,5 @@ public record Pictures(
         var inOrder = same ? common.frontends() : Frontends.inOrder(allFrontends);
         var all = new Common(zones, inOrder, endpoints, nodes, addresses);
         return new Pictures(state, byNode, allNames, allFrontends, all);
-    }
-
-    private Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> withNames(
-            Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> all,
-            ServiceId id,
-            Optional<Service> service,
-            boolean restated,
-            SortedSet<NetworkId> named) {
-        var own = new TreeMap<NetworkId, SortedMap<String, List<Ipv4Address>>>();
-        service.filter(found -> !found.removing()).ifPresent(found -> {
-            var spec = state.spec(found);
-            for (var attachment : spec.networks()) {
-                networkNamed(attachment)
-                        .ifPresent(network -> own.put(
-                                network,
-                                Names.of(
-                                        spec, attachment, network, state.tasks().of(id))));
-            }
-        });
-        var result = all;
-        for (var network : all.keys().toList()) {
-            var table = result.get(network).orElse(Table.empty());
-            if (table.contains(id) && !own.containsKey(network)) {
-                result = result.with(network, table.without(id));
-                named.add(network);
-            }
-        }
-        for (var entry : own.entrySet()) {
-            var table = result.get(entry.getKey()).orElse(Table.empty());
-            if (!restated && table.get(id).equals(Optional.of(entry.getValue()))) {
-                continue;
-            }
-            result = result.with(entry.getKey(), table.with(id, entry.getValue()));
-            named.add(entry.getKey());
-        }
-        return result;
-    }
-
-    private Optional<NetworkId> networkNamed(NetworkAttachment attachment) {
-        for (var network : state.networks()) {
-            if (network.name().equals(attachment.network()) && !network.removing()) {
-                return Optional.of(network.id());
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -3,6 +3,7 @@ package io.stackctl.road;
 import io.stackctl.cli.ToolRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FreePorts;
+import io.stackctl.node.control.ContainedBugs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -38,6 +39,9 @@ final class Installation implements AutoCloseable {
     /** Tests that run side by side use it: none of them may take it away from the others. */
     private boolean shared;
 
+    private boolean expectsBugs;
+    private List<String> options = List.of();
+
     /** A running daemon that is the one manager of a cluster. */
     static Installation founded(Path root, String engine) throws IOException {
         return founded(root, engine, Map.of());
@@ -60,6 +64,17 @@ final class Installation implements AutoCloseable {
         var machine = new Installation(Files.createTempDirectory(root, "machine"), engine, environment);
         Await.until("the daemon listens", LIMIT, machine::listens);
         return machine;
+    }
+
+    /** Bugs are planted in this daemon, so {@link #close} accepts them in its log. */
+    Installation expectingBugs() {
+        expectsBugs = true;
+        return this;
+    }
+
+    /** Adds these options from the next start of the daemon on. */
+    void options(String... more) {
+        options = List.of(more);
     }
 
     Installation shared() {
@@ -147,6 +162,7 @@ final class Installation implements AutoCloseable {
                         engine)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(daemonLog().toFile()));
+        builder.command().addAll(options);
         builder.environment().putAll(environment);
         var process = builder.start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
@@ -349,5 +365,8 @@ final class Installation implements AutoCloseable {
         ask("swarm", "leave", "--force");
         daemon.destroy();
         Await.until("the daemon has ended", LIMIT, () -> !daemon.isAlive());
+        if (!expectsBugs) {
+            ContainedBugs.assertNoneIn(daemonLog());
+        }
     }
 }

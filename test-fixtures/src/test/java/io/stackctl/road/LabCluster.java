@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cli.ToolRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.lab.Lab;
+import io.stackctl.node.control.ContainedBugs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -308,6 +309,10 @@ final class LabCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        lab.close();
+        try {
+            members.forEach(member -> ContainedBugs.assertNoneIn(member.log()));
+        } finally {
+            lab.close();
+        }
     }
 }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cli.ToolRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FreePorts;
+import io.stackctl.node.DaemonBugs;
 import io.stackctl.node.NodeDaemon;
+import io.stackctl.node.control.ContainedBugs;
+import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.member.NodeConfig;
 import io.stackctl.node.member.ToolAddress;
 import io.stackctl.node.metrics.MetricsAddress;
@@ -18,7 +21,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -33,6 +38,7 @@ final class LocalDaemon implements AutoCloseable {
     private String address = "127.0.0.1:" + FreePorts.next();
     private final MetricsAddress metrics = new MetricsAddress("127.0.0.1", FreePorts.next());
     private final CompletableFuture<String> ended = new CompletableFuture<>();
+    private final Map<Activity, Long> bugs = new EnumMap<>(Activity.class);
     private Optional<NodeDaemon> daemon = Optional.empty();
 
     LocalDaemon(Path root, String name) {
@@ -70,8 +76,14 @@ final class LocalDaemon implements AutoCloseable {
     }
 
     void stop() {
+        countBugs();
         daemon.ifPresent(NodeDaemon::close);
         daemon = Optional.empty();
+    }
+
+    private void countBugs() {
+        daemon.map(DaemonBugs::of)
+                .ifPresent(counts -> counts.forEach((activity, count) -> bugs.merge(activity, count, Long::sum)));
     }
 
     IdleRuntime engine() {
@@ -167,10 +179,12 @@ final class LocalDaemon implements AutoCloseable {
 
     @Override
     public void close() {
+        countBugs();
         if (daemon.isPresent()) {
             ask("swarm", "leave", "--force");
         }
         stop();
         assertThat(ended).isNotDone();
+        ContainedBugs.assertNone(bugs);
     }
 }

@@ -31,6 +31,7 @@ import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.CronTimetable;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
+import io.stackctl.node.control.loop.SafeMode;
 import io.stackctl.node.control.loop.TickSource;
 import io.stackctl.node.control.operation.OperationService;
 import io.stackctl.node.control.probe.PortCheck;
@@ -100,14 +101,25 @@ public final class ControlPlane implements AutoCloseable {
             ImageDigests digests,
             Supplier<Optional<NodeCredentials>> own,
             Consumer<Throwable> fatal) {
+        this(store, peers, digests, own, Optional.empty(), fatal);
+    }
+
+    /** As above; {@code safeMode} is empty for normal operation. */
+    public ControlPlane(
+            Store store,
+            Peers peers,
+            ImageDigests digests,
+            Supplier<Optional<NodeCredentials>> own,
+            Optional<SafeMode> safeMode,
+            Consumer<Throwable> fatal) {
         var ids = new RandomIds();
         var self = peers.self().node();
         this.peers = peers;
         this.store = store;
-        this.loop =
-                new ControlLoop(store, ids, InstantSource.system(), System::nanoTime, ControlPlane::reconciler, fatal);
+        this.loop = new ControlLoop(
+                store, ids, InstantSource.system(), System::nanoTime, ControlPlane::reconciler, safeMode, fatal);
         this.publisher = new Publisher(loop);
-        this.happened = new EventLog(publisher);
+        this.happened = new EventLog(publisher, loop.quarantines());
         this.events = new EventService(happened, InstantSource.system());
         var broker = new LogBroker();
         this.operations = new OperationService(publisher, loop);
@@ -241,15 +253,19 @@ public final class ControlPlane implements AutoCloseable {
 
     public ManagerMeasures measures() {
         var quorum = peers.quorum().get();
+        var state = publisher.state();
         return new ManagerMeasures(
-                publisher.state(),
+                state,
                 happened.counts(),
                 loop.leading(),
                 quorum.flatMap(Quorum::leader).isPresent(),
                 quorum.map(voting -> voting.voters().size()).orElse(0),
                 loop.waiting(),
                 loop.turnTimes(),
-                loop.writeTimes());
+                loop.writeTimes(),
+                loop.quarantines().shown(state).values().toList(),
+                loop.quarantines().bugCounts(),
+                loop.inSafeMode());
     }
 
     /** Makes a new cluster of this store's empty state, with this node as its first manager. */

@@ -12,6 +12,7 @@ import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.leader.LeaderLimits;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.SafeModeRequests;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.Peer;
@@ -68,6 +69,7 @@ final class ManagerRole implements AutoCloseable {
                 new Peers(self, store::quorum, peers, Optional.of(store.service())),
                 images,
                 certificate::credentials,
+                config.safeMode() ? Optional.of(new SafeModeRequests()) : Optional.empty(),
                 fault -> fatal.exit("the control loop failed", fault));
         this.locks = new LockKeeper(keys, files, control, LockKeeper.over(store), certificate::renewNow);
     }

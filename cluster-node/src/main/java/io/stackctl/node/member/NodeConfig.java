@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param engine the engine's address, such as {@code unix:///var/run/docker.sock}
  * @param metrics where metrics are served; empty for nowhere
  * @param tools where Docker's tools of other machines come; empty for nowhere
+ * @param safeMode as the leader, this manager serves reads, backups and removals, and reconciles nothing
  */
 public record NodeConfig(
         Path dataDirectory,
@@ -24,7 +25,20 @@ public record NodeConfig(
         String engine,
         Optional<Path> credentials,
         Optional<MetricsAddress> metrics,
-        Optional<ToolAddress> tools) {
+        Optional<ToolAddress> tools,
+        boolean safeMode) {
+
+    /** For normal operation. */
+    public NodeConfig(
+            Path dataDirectory,
+            Path runDirectory,
+            Path socket,
+            String engine,
+            Optional<Path> credentials,
+            Optional<MetricsAddress> metrics,
+            Optional<ToolAddress> tools) {
+        this(dataDirectory, runDirectory, socket, engine, credentials, metrics, tools, false);
+    }
     /** With nothing but the local sockets. */
     public NodeConfig(Path dataDirectory, Path runDirectory, Path socket, String engine, Optional<Path> credentials) {
         this(dataDirectory, runDirectory, socket, engine, credentials, Optional.empty(), Optional.empty());
@@ -49,7 +63,7 @@ public record NodeConfig(
     public static final String USAGE = """
             Usage: stackd [--data-dir DIR] [--run-dir DIR] [--host unix://PATH] [--docker-host ADDRESS]
                           [--metrics-addr [HOST:]PORT]
-                          [--docker-listen [ADDRESS:]PORT [--docker-name NAME,...]]
+                          [--docker-listen [ADDRESS:]PORT [--docker-name NAME,...]] [--safe-mode]
 
             The stackctl daemon: one on each machine, usually started by `stackctl swarm init` or by its systemd unit.
 
@@ -62,6 +76,8 @@ public record NodeConfig(
                                      while this is a manager, let Docker's tools in by TLS with client certificates, which
                                      stackctl swarm client create makes (default: no port; Docker's own is 2376)
               --docker-name NAME,... further names and addresses by which they call this machine
+              --safe-mode            on a manager: serve reads, backups and rm, and reconcile nothing; containers
+                                     keep running. For recovery from a bug that stops the managers
 
             A locked manager reads its unlock key from $CREDENTIALS_DIRECTORY/stackctl-unlock-key, where systemd puts it.
             """;
@@ -75,6 +91,7 @@ public record NodeConfig(
         var metrics = Optional.<String>empty();
         var listen = Optional.<String>empty();
         var names = Optional.<String>empty();
+        boolean safeMode = false;
         for (int at = 0; at < arguments.length; at++) {
             var name = arguments[at];
             Optional<String> value = Optional.empty();
@@ -87,6 +104,13 @@ public record NodeConfig(
             }
             if (name.equals("--help") || name.equals("-h")) {
                 return new Parsed.Help();
+            }
+            if (name.equals("--safe-mode")) {
+                if (equals > 0) {
+                    return new Parsed.Invalid("option --safe-mode takes no value; see stackd --help");
+                }
+                safeMode = true;
+                continue;
             }
             if (value.isEmpty() || value.get().isEmpty()) {
                 return new Parsed.Invalid("option " + name + " needs a value; see stackd --help");
@@ -124,7 +148,8 @@ public record NodeConfig(
                 engine,
                 metrics,
                 Optional.ofNullable(environment.get(CREDENTIALS)).map(Path::of),
-                tools);
+                tools,
+                safeMode);
     }
 
     private static Parsed config(
@@ -134,7 +159,8 @@ public record NodeConfig(
             Optional<String> engine,
             Optional<String> metrics,
             Optional<Path> credentials,
-            Optional<ToolAddress> tools) {
+            Optional<ToolAddress> tools,
+            boolean safeMode) {
         var runDirectory = Path.of(run.orElse(RUN)).toAbsolutePath();
         if (host.isPresent() && !host.get().startsWith(UNIX)) {
             return new Parsed.Invalid("--host takes unix://PATH, not " + host.get());
@@ -152,6 +178,7 @@ public record NodeConfig(
                 engine.orElse(ENGINE),
                 credentials,
                 served,
-                tools));
+                tools,
+                safeMode));
     }
 }

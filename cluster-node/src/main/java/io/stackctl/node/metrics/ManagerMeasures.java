@@ -1,7 +1,10 @@
 package io.stackctl.node.metrics;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Quarantine;
+import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.measure.Durations;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,6 +16,7 @@ import java.util.Map;
  * @param waiting messages that the control loop has not taken yet
  * @param turns how long the control loop took for each of its turns
  * @param writes how long the log took for each transaction, until a majority had it on disk
+ * @param bugs how many internal errors this manager has contained
  */
 public record ManagerMeasures(
         ClusterState state,
@@ -22,9 +26,14 @@ public record ManagerMeasures(
         int voters,
         int waiting,
         Durations.Counted turns,
-        Durations.Counted writes) {
+        Durations.Counted writes,
+        List<Quarantine> quarantines,
+        Map<Activity, Long> bugs,
+        boolean safeMode) {
     public ManagerMeasures {
         events = Map.copyOf(events);
+        quarantines = List.copyOf(quarantines);
+        bugs = Map.copyOf(bugs);
     }
 
     /** Such as {@code task}, {@code failed}. */

@@ -19,6 +19,7 @@ final class ManagerPage {
                         "log_write_seconds",
                         "Time until a majority of the managers has a change on disk.",
                         manager.writes());
+        addContainment(manager, page);
         // Each manager knows the same cluster: told by one, it can be summed up over all of them.
         if (manager.leading()) {
             var events = new HashMap<Labels, Long>();
@@ -28,5 +29,21 @@ final class ManagerPage {
             page.counters("events", "What happened in the cluster, as `stackctl events` tells it.", events);
             ClusterPage.add(manager.state(), page);
         }
+    }
+
+    private static void addContainment(ManagerMeasures manager, Page page) {
+        var quarantined = new HashMap<Labels, Long>();
+        manager.quarantines()
+                .forEach(quarantine -> quarantined.put(
+                        Labels.of("kind", quarantine.workload().kind(), "name", quarantine.name()), 1L));
+        var bugs = new HashMap<Labels, Long>();
+        manager.bugs().forEach((activity, count) -> bugs.put(Labels.of("activity", activity.label()), count));
+        page.gauges("quarantined", "1 for each stack or standalone service that is quarantined.", quarantined)
+                .gauge(
+                        "quarantines",
+                        "Stacks and standalone services that are quarantined.",
+                        manager.quarantines().size())
+                .counters("internal_errors", "Bugs in stackctl that this manager has contained.", bugs)
+                .flag("manager_safe_mode", "Whether this manager runs in safe mode.", manager.safeMode());
     }
 }

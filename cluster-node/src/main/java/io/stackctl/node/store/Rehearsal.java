@@ -53,7 +53,7 @@ sealed interface Rehearsal {
             return refused(String.valueOf(unreadable.getMessage()));
         } catch (RuntimeException fault) {
             // A fault of ours, in one request: met here it costs that request, met in the log it costs the cluster.
-            return refused("it cannot be applied: " + fault);
+            return refused("it cannot be applied: " + fault.getClass().getName());
         }
     }
 

@@ -65,6 +65,10 @@ public final class ChangeCodec {
                 message.setPutAnswer(PutAnswerMessage.newBuilder()
                         .setRequest(request.value())
                         .setAnswered(answered(answered)));
+            case Change.PutQuarantine(var quarantine) ->
+                message.setPutQuarantine(QuarantineCodec.toMessage(quarantine));
+            case Change.RemoveQuarantine(var workload) ->
+                message.setRemoveQuarantine(QuarantineCodec.toMessage(workload));
             case Change.RemoveAnswers(var through) -> message.setRemoveAnswers(through.value());
             case Change.NoteUse(var task, var use, var user) ->
                 message.setNoteUse(NoteUseMessage.newBuilder()
@@ -108,6 +112,8 @@ public final class ChangeCodec {
                 new Change.PutAnswer(
                         new RequestId(message.getPutAnswer().getRequest()),
                         answered(message.getPutAnswer().getAnswered()));
+            case PUT_QUARANTINE -> new Change.PutQuarantine(QuarantineCodec.read(message.getPutQuarantine()));
+            case REMOVE_QUARANTINE -> new Change.RemoveQuarantine(QuarantineCodec.read(message.getRemoveQuarantine()));
             case REMOVE_ANSWERS -> new Change.RemoveAnswers(new Revision(message.getRemoveAnswers()));
             case NOTE_USE ->
                 new Change.NoteUse(

@@ -13,7 +13,7 @@ public final class ReaderFormat {
     private static final int FIRST = 1;
 
     /** What this program knows: {@link FieldFormats#newest}, written down, for working it out takes longer than many commands. */
-    static final int NEWEST = 5;
+    static final int NEWEST = 6;
 
     private static final Metadata.Key<String> KEY =
             Metadata.Key.of("stackctl-reads-format", Metadata.ASCII_STRING_MARSHALLER);

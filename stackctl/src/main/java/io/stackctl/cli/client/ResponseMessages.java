@@ -13,6 +13,7 @@ import io.stackctl.wire.AnswerCodec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.Pairs;
+import io.stackctl.wire.QuarantineCodec;
 import io.stackctl.wire.StackCodec;
 import io.stackctl.wire.proto.ClusterMessage;
 import io.stackctl.wire.proto.ContentSummaryMessage;
@@ -71,7 +72,10 @@ public final class ResponseMessages {
                     message.hasPreviousSpec()
                             ? Optional.of(AnswerCodec.spec(message.getPreviousSpec()))
                             : Optional.empty(),
-                    Pairs.fromMessages(message.getVirtualAddressesList())));
+                    Pairs.fromMessages(message.getVirtualAddressesList()),
+                    message.hasQuarantine()
+                            ? Optional.of(QuarantineCodec.fromMessage(message.getQuarantine()))
+                            : Optional.empty()));
         }
         return services;
     }

@@ -1,5 +1,6 @@
 package io.stackctl.cli.client;
 
+import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.Immutable;
@@ -17,6 +18,7 @@ import java.util.SortedMap;
  * @param stackName the owner's name; empty for a service made on its own
  * @param previous the spec before, where the manager was asked for the service in full and still has it
  * @param addresses its own, by the id of the network, such as {@code 10.0.1.5/24}
+ * @param quarantine that of its stack, or its own if it belongs to no stack
  */
 public record ServiceState(
         Service service,
@@ -24,7 +26,8 @@ public record ServiceState(
         List<Task> tasks,
         Optional<String> stackName,
         Optional<ServiceSpec> previous,
-        SortedMap<String, String> addresses) {
+        SortedMap<String, String> addresses,
+        Optional<Quarantine> quarantine) {
     public ServiceState {
         tasks = List.copyOf(tasks);
         addresses = Immutable.sorted((Map<String, String>) addresses);
@@ -36,7 +39,15 @@ public record ServiceState(
             List<Task> tasks,
             Optional<String> stackName,
             Optional<ServiceSpec> previous) {
-        this(service, spec, tasks, stackName, previous, Immutable.emptyMap());
+        this(service, spec, tasks, stackName, previous, Immutable.emptyMap(), Optional.empty());
+    }
+
+    /** The quarantines that apply to these services, each once. */
+    public static List<Quarantine> quarantines(List<ServiceState> services) {
+        return services.stream()
+                .flatMap(service -> service.quarantine().stream())
+                .distinct()
+                .toList();
     }
 
     public ServiceState(Service service, ServiceSpec spec, List<Task> tasks, Optional<String> stackName) {

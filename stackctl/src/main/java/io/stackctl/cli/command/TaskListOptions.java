@@ -3,6 +3,7 @@ package io.stackctl.cli.command;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.listing.NodesBehind;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
@@ -50,6 +51,9 @@ public final class TaskListOptions {
                     ? filters.with("node", NodeNames.SELF, client.nodes().self())
                     : filters;
             var rows = TaskRows.of(tasks, exact, options);
+            // With every output format: the listed states are not being acted on.
+            ServiceState.quarantines(tasks.services())
+                    .forEach(quarantine -> context.tell("WARNING: " + quarantine.explanation()));
             if (output instanceof Output.Table(var template) && template.isEmpty() && !quiet.quiet) {
                 TaskRows.warnings(tasks, exact, options)
                         .forEach(warning -> context.tell("WARNING: " + warning.names() + ": " + warning.text()));

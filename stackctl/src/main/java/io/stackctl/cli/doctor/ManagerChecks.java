@@ -3,6 +3,8 @@ package io.stackctl.cli.doctor;
 import io.stackctl.cli.client.Diagnosis;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Quarantine;
+import io.stackctl.cluster.Workload;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -29,7 +31,30 @@ public final class ManagerChecks {
         found.addAll(ways());
         found.addAll(clocks());
         found.addAll(lag());
+        found.addAll(containment());
         return List.copyOf(found);
+    }
+
+    /** Asks every manager, because only the leader knows the quarantines until the log format can store them. */
+    private List<Finding> containment() {
+        var managers = new ArrayList<>(List.of(second));
+        second.others().forEach(other -> other.reply().ifPresent(managers::add));
+        var quarantines = new TreeMap<Workload, Quarantine>();
+        var found = new ArrayList<Finding>();
+        for (var manager : managers) {
+            manager.quarantines().forEach(quarantine -> quarantines.putIfAbsent(quarantine.workload(), quarantine));
+            if (manager.safeMode()) {
+                found.add(Finding.fail(
+                        "safe mode of " + name(manager.node()),
+                        "while this manager leads, nothing is reconciled",
+                        "restart its stackd without --safe-mode"));
+            }
+        }
+        quarantines
+                .values()
+                .forEach(quarantine -> found.add(Finding.fail(
+                        quarantine.subject(), "quarantined: " + quarantine.reason(), quarantine.remedy())));
+        return found;
     }
 
     private List<Finding> ways() {

@@ -1,5 +1,6 @@
 package io.stackctl.cli.stack;
 
+import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FilterOption;
@@ -47,6 +48,8 @@ public final class ListServicesCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var services = client.services(Optional.of(stack), List.of());
             var rows = ServiceRows.of(services, filters, context.terminal().outIsTerminal());
+            ServiceState.quarantines(services.services())
+                    .forEach(quarantine -> context.tell("WARNING: " + quarantine.explanation()));
             if (services.services().isEmpty()) {
                 context.tell("Nothing found in stack: " + stack + StackNames.meant(client, stack));
             } else {

@@ -2,6 +2,7 @@ package io.stackctl.cli.stack;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
+import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.client.StackFeed;
 import io.stackctl.cli.client.StackStatus;
 import io.stackctl.cli.command.CommandContext;
@@ -71,6 +72,13 @@ final class StopWait {
             if (!last.mayEnd()) {
                 tell(stopped, last);
                 return ExitCode.SUCCESS;
+            }
+            var quarantine =
+                    ServiceState.quarantines(status.get().services()).stream().findFirst();
+            if (quarantine.isPresent()) {
+                printer.end();
+                context.tell(quarantine.get().explanation());
+                return ExitCode.FAILED;
             }
         }
     }

@@ -2,6 +2,7 @@ package io.stackctl.cli.wait;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
+import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.client.StackFeed;
 import io.stackctl.cli.client.StackStatus;
 import io.stackctl.cli.command.CommandContext;
@@ -97,6 +98,12 @@ public final class DeployWait {
                     && failures.merge(event.service(), 1, Integer::sum) <= Limits.FAILURES_OF_SERVICE) {
                 printer.failed(event, logs.of(event), context.clock().instant());
             }
+        }
+        var quarantine = ServiceState.quarantines(status.services()).stream().findFirst();
+        if (quarantine.isPresent()) {
+            return end(
+                    ExitCode.FAILED,
+                    awaited.doing() + " failed: " + quarantine.get().explanation());
         }
         return switch (Verdict.of(status, expected)) {
             case Verdict.UnderWay _ -> Optional.empty();

@@ -12,6 +12,7 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FakeRuntime;
 import io.stackctl.fixtures.MemoryStore;
 import io.stackctl.node.agent.link.GrpcManagerLink;
+import io.stackctl.node.control.ContainedBugs;
 import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.leader.Peers;
@@ -148,7 +149,9 @@ public final class ProcessCluster implements AutoCloseable {
         agent.close();
         bench.close();
         link.shutdownNow();
+        var bugs = manager.measures().bugs();
         server.shutdownNow();
         manager.close();
+        ContainedBugs.assertNone(bugs);
     }
 }

@@ -31,6 +31,7 @@ import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
+import io.stackctl.node.control.loop.TickSource;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.request.FoundCluster;
@@ -58,6 +59,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A manager over a log in memory, with one node whose engine does at once what it is told: images named {@code bad} fail,
@@ -70,6 +72,7 @@ public final class ControlWorld implements AutoCloseable {
 
     private final String name = UUID.randomUUID().toString();
     private final MemoryStore store = new MemoryStore();
+    private final boolean expectsBugs;
     private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
     private final ControlLoop loop;
     private final Publisher publisher;
@@ -79,7 +82,18 @@ public final class ControlWorld implements AutoCloseable {
     /** Tasks stop only when this is off. */
     private volatile boolean clinging;
 
+    /** Fails on {@link #close} if the manager has contained a bug. */
     public ControlWorld() throws Exception {
+        this(Optional.empty());
+    }
+
+    /** With a reconciler that {@code planted} decorates with bugs. */
+    static ControlWorld withBugs(UnaryOperator<TickSource> planted) throws Exception {
+        return new ControlWorld(Optional.of(planted));
+    }
+
+    private ControlWorld(Optional<UnaryOperator<TickSource>> planted) throws Exception {
+        expectsBugs = planted.isPresent();
         var ids = new RandomIds();
         loop = new ControlLoop(
                 store,
@@ -88,7 +102,8 @@ public final class ControlWorld implements AutoCloseable {
                 System::nanoTime,
                 () -> {
                     var memo = new Memo();
-                    return (state, observed, fresh) -> Reconciler.tick(state, observed, fresh, memo);
+                    TickSource real = (state, observed, fresh) -> Reconciler.tick(state, observed, fresh, memo);
+                    return planted.map(bugs -> bugs.apply(real)).orElse(real);
                 },
                 fatal::complete);
         publisher = new Publisher(loop);
@@ -256,6 +271,18 @@ public final class ControlWorld implements AutoCloseable {
         return reached.compareTo(task.phase()) > 0 ? Optional.of(reached) : Optional.empty();
     }
 
+    MemoryStore store() {
+        return store;
+    }
+
+    ControlLoop loop() {
+        return loop;
+    }
+
+    CompletableFuture<Throwable> fatal() {
+        return fatal;
+    }
+
     Revision revision() {
         return state().revision();
     }
@@ -269,5 +296,8 @@ public final class ControlWorld implements AutoCloseable {
         loop.close();
         store.close();
         fatal.cancel(false);
+        if (!expectsBugs) {
+            ContainedBugs.assertNone(loop.quarantines().bugCounts());
+        }
     }
 }

@@ -306,7 +306,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void diagnose(DiagnoseRequest message, StreamObserver<DiagnoseReply> observer) {
-        Replies.answer(observer, () -> diagnosis.answer(message.getDepth()));
+        Replies.answer(observer, () -> diagnosis.answer(message.getDepth(), loop));
     }
 
     @Override
@@ -393,6 +393,6 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     }
 
     private Listings listings() {
-        return new Listings(publisher.state());
+        return Listings.of(publisher.state(), publisher.quarantines());
     }
 }

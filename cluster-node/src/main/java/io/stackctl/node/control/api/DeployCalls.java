@@ -3,6 +3,7 @@ package io.stackctl.node.control.api;
 import io.grpc.StatusException;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.loop.QuarantineRetry;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.wire.DecodeException;
@@ -31,7 +32,7 @@ final class DeployCalls {
         var taken = message.getInheritsPorts()
                 ? List.<String>of()
                 : ports.check(read.request().id(), stack.services());
-        var deployed = Replies.await(loop.ask(read.request()));
+        var deployed = Replies.await(loop.ask(new QuarantineRetry<>(read.request(), stack.name())));
         return DeployReplies.reply(deployed, stack.name(), read.unchecked(), publisher.state()).toBuilder()
                 .addAllWarnings(taken)
                 .build();

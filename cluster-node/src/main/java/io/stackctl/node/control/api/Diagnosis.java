@@ -6,8 +6,10 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.leader.Peers;
+import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.limits.ClientLimits;
 import io.stackctl.wire.Nanos;
+import io.stackctl.wire.QuarantineCodec;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DiagnoseReply;
 import io.stackctl.wire.proto.DiagnoseRequest;
@@ -47,7 +49,7 @@ public final class Diagnosis {
         this.clock = clock;
     }
 
-    DiagnoseReply answer(int depth) throws InterruptedException {
+    DiagnoseReply answer(int depth, ControlLoop loop) throws InterruptedException {
         var now = state.get();
         var reply = DiagnoseReply.newBuilder()
                 .setNodeId(self.value())
@@ -55,7 +57,11 @@ public final class Diagnosis {
                 .setRevision(now.revision().value())
                 .setLeader(peers.leader().map(NodeId::value).orElse(""))
                 .setHostname(name(now, self))
-                .addAllClocks(clocks.get());
+                .addAllClocks(clocks.get())
+                .setSafeMode(loop.inSafeMode());
+        loop.quarantines()
+                .shown(now)
+                .forEach((_, quarantine) -> reply.addQuarantines(QuarantineCodec.toMessage(quarantine)));
         if (depth > 0) {
             reply.addAllOthers(others(now, Math.min(depth, ClientLimits.DIAGNOSIS_DEPTH) - 1));
         }

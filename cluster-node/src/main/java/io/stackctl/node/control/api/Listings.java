@@ -3,16 +3,21 @@ package io.stackctl.node.control.api;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.Workload;
+import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.control.loop.RootRotation;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.Pairs;
+import io.stackctl.wire.QuarantineCodec;
 import io.stackctl.wire.ServiceCodec;
 import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.StackCodec;
@@ -38,8 +43,20 @@ import java.util.TreeSet;
 public final class Listings {
     private final ClusterState state;
 
+    private final Table<Workload, Quarantine> quarantines;
+
     public Listings(ClusterState state) {
+        this(state, state.quarantines());
+    }
+
+    private Listings(ClusterState state, Table<Workload, Quarantine> quarantines) {
         this.state = state;
+        this.quarantines = quarantines;
+    }
+
+    /** With the quarantines that the leader has not stored yet, or cannot store. */
+    static Listings of(ClusterState state, Quarantines quarantines) {
+        return new Listings(state, quarantines.shown(state));
     }
 
     ListStacksReply stacks() {
@@ -175,6 +192,7 @@ public final class Listings {
                 .setService(ServiceCodec.toMessage(service))
                 .setSpec(SpecCodec.toMessage(state.spec(service)));
         service.stack().flatMap(id -> state.stacks().get(id)).map(Stack::name).ifPresent(message::setStackName);
+        quarantines.get(Workload.of(service)).map(QuarantineCodec::toMessage).ifPresent(message::setQuarantine);
         service.addresses()
                 .forEach((id, address) -> state.networks()
                         .get(id)

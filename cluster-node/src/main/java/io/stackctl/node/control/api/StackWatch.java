@@ -5,8 +5,10 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Outbox;
+import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.WatchStackRequest;
@@ -27,12 +29,16 @@ final class StackWatch implements Runnable {
 
     @Override
     public void run() {
+        Bug.in(this::watch).ifPresent(bug -> outbox.fail(Replies.internal(bug)));
+    }
+
+    private void watch() {
         try {
             Revision seen = Revision.ZERO;
             Optional<StackStatusMessage> last = Optional.empty();
             while (!outbox.over() && !publisher.closed()) {
                 var state = publisher.state();
-                var listings = new Listings(state);
+                var listings = Listings.of(state, publisher.quarantines());
                 var status = message.getServiceId().isEmpty()
                         ? listings.status(message.getName(), message.getIncludeRemoving())
                         : listings.serviceStatus(message.getName(), new ServiceId(message.getServiceId()));

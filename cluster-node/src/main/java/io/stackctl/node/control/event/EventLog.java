@@ -3,7 +3,7 @@ package io.stackctl.node.control.event;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.event.ClusterEvent;
-import io.stackctl.event.ClusterEvents;
+import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.metrics.ManagerMeasures.Happening;
 import io.stackctl.node.store.Store;
 import java.time.Duration;
@@ -21,6 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class EventLog implements Store.Listener {
     private final Store.Listener next;
+    private final ContainedEvents derived;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition more = lock.newCondition();
     private final List<ClusterEvent> events = new ArrayList<>();
@@ -29,14 +30,15 @@ public final class EventLog implements Store.Listener {
     /** The number of the first event that is kept, counted since the manager started. */
     private long first;
 
-    public EventLog(Store.Listener next) {
+    public EventLog(Store.Listener next, Quarantines quarantines) {
+        this.derived = new ContainedEvents(quarantines);
         this.next = next;
     }
 
     @Override
     public void applied(ClusterState before, ClusterState after, Transaction transaction) {
         next.applied(before, after, transaction);
-        var happened = ClusterEvents.of(before, after, transaction.at(), transaction.changes());
+        var happened = derived.of(before, after, transaction);
         if (happened.isEmpty()) {
             return;
         }

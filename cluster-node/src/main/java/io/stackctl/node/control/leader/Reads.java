@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.wire.StaleRead;
 import io.stackctl.wire.proto.ControlGrpc;
 import java.time.Duration;
@@ -81,7 +82,9 @@ public final class Reads {
             return new Way.ByLeader();
         }
         if (freshness.await(LeaderLimits.LEADER_WAIT)) {
-            return method.equals(NODES) ? new Way.ByLeader() : new Way.Here(new Metadata());
+            return method.equals(NODES) || needsUnstoredQuarantines(method)
+                    ? new Way.ByLeader()
+                    : new Way.Here(new Metadata());
         }
         return refused(
                 Status.UNAVAILABLE,
@@ -95,6 +98,12 @@ public final class Reads {
      */
     boolean mayAnswer(String method) throws InterruptedException {
         return !METHODS.contains(method) || freshness.await(LeaderLimits.LEADER_WAIT);
+    }
+
+    /** Until the log format can store quarantines, only the leader knows them. */
+    private boolean needsUnstoredQuarantines(String method) {
+        return method.equals(ControlGrpc.getListTasksMethod().getFullMethodName())
+                && !Quarantines.areStored(state.get());
     }
 
     private static Way refused(Status status, String sentence) {

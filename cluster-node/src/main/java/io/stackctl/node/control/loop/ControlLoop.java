@@ -1,6 +1,7 @@
 package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.Ids;
+import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.measure.Durations;
 import io.stackctl.node.store.Store;
@@ -20,6 +21,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The one writer of the cluster's state. Everything that happens comes as a message into one bounded queue; a thread
@@ -27,12 +30,16 @@ import java.util.function.Supplier;
  * rest is dropped: agents say it again to whoever leads next.
  */
 public final class ControlLoop implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
+
     private final Store store;
     private final Ids ids;
     private final InstantSource wall;
     private final LongSupplier nanos;
     private final Supplier<TickSource> reconcilers;
     private final Consumer<Throwable> fatal;
+    private final Optional<SafeMode> safeMode;
+    private final Quarantines quarantines;
     private final BlockingQueue<Message> queue = new ArrayBlockingQueue<>(LoopLimits.CONTROL_QUEUE);
     private final Thread thread;
     private final Durations turns = new Durations();
@@ -52,6 +59,20 @@ public final class ControlLoop implements AutoCloseable {
             LongSupplier nanos,
             Supplier<TickSource> reconcilers,
             Consumer<Throwable> fatal) {
+        this(store, ids, wall, nanos, reconcilers, Optional.empty(), fatal);
+    }
+
+    /** As above; {@code safeMode} is empty for normal operation. */
+    public ControlLoop(
+            Store store,
+            Ids ids,
+            InstantSource wall,
+            LongSupplier nanos,
+            Supplier<TickSource> reconcilers,
+            Optional<SafeMode> safeMode,
+            Consumer<Throwable> fatal) {
+        this.safeMode = safeMode;
+        this.quarantines = new Quarantines(wall, this::wake);
         this.store = store;
         this.ids = ids;
         this.wall = wall;
@@ -62,7 +83,28 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     public void start() {
+        if (inSafeMode()) {
+            LOG.warn("safe mode: while this manager leads, it serves reads, backups and rm, and reconciles nothing");
+        }
         thread.start();
+    }
+
+    public Quarantines quarantines() {
+        return quarantines;
+    }
+
+    public boolean inSafeMode() {
+        return safeMode.isPresent();
+    }
+
+    /** Ends the process after a bug that cannot be contained. */
+    void fail(Throwable cause) {
+        fatal.accept(cause);
+    }
+
+    /** Causes a turn. If the queue is full, one follows anyway. */
+    private void wake() {
+        var _ = queue.offer(new Message.Fence(() -> {}));
     }
 
     /** Whether this manager leads, as far as it knows. */
@@ -208,7 +250,15 @@ public final class ControlLoop implements AutoCloseable {
 
     private void lead(Message.LeaderStarted started) {
         var clock = LeaderClock.startingAt(store.state().at(), wall, nanos);
-        var leadership = new Leadership(store, started.term(), clock, reconcilers.get(), ids, writes);
+        var leadership = new Leadership(
+                store,
+                started.term(),
+                clock,
+                new ContainedReconciler(reconcilers, quarantines, ids),
+                quarantines,
+                safeMode,
+                ids,
+                writes);
         term = OptionalLong.of(started.term());
         elected.complete(null);
         try {

@@ -1,19 +1,30 @@
 package io.stackctl.node.control.loop;
 
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Ids;
-import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.Workload;
+import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.containment.Culprits;
+import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.measure.Durations;
 import io.stackctl.node.store.Proposed;
 import io.stackctl.node.store.Store;
 import io.stackctl.reconcile.NodeLag;
+import io.stackctl.reconcile.Teardown;
 import io.stackctl.reconcile.Tick;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,8 +34,9 @@ import org.slf4j.LoggerFactory;
  *
  * A refused transaction (it could not be read back, or is too large) must not stand in the way of the others: what it
  * came from is taken again in halves, without what the leader itself had to add. So a message that the log does not take
- * is found, and costs whoever sent it: a request is answered so, and the word of a node is dropped. Only what is refused
- * with no message in it is a fault of ours and ends the process: going on would mean to propose it for ever.
+ * is found, and costs whoever sent it: a request is answered so, and the word of a node is dropped. If the reconciler's
+ * own changes are refused, their workload is quarantined. Any other refusal without a message ends the process, which would
+ * otherwise propose the same transaction forever.
  */
 /** What this manager does while it leads, from one election to the next. Used by the loop's thread alone. */
 final class Leadership {
@@ -35,10 +47,13 @@ final class Leadership {
     private final LeaderClock clock;
     private final NodeLiveness liveness;
     private final NodeLag lag;
-    private final TickSource reconciler;
+    private final ContainedReconciler reconciler;
+    private final Quarantines quarantines;
+    private final RequestPlanner requests;
+    private final boolean safeMode;
     private final Ids ids;
     private final Durations writes;
-    private final ContentBudget budget = ContentBudget.ofThisProcess();
+
     private final SmallerTurns parts = new SmallerTurns();
     /** After a refused turn the leader's own part of it goes alone. */
     private boolean apart;
@@ -46,7 +61,18 @@ final class Leadership {
     private boolean lost;
 
     /** {@code writes}: hears how long the log takes. */
-    Leadership(Store store, long term, LeaderClock clock, TickSource reconciler, Ids ids, Durations writes) {
+    Leadership(
+            Store store,
+            long term,
+            LeaderClock clock,
+            ContainedReconciler reconciler,
+            Quarantines quarantines,
+            Optional<SafeMode> safeMode,
+            Ids ids,
+            Durations writes) {
+        this.quarantines = quarantines;
+        this.requests = new RequestPlanner(quarantines, safeMode);
+        this.safeMode = safeMode.isPresent();
         this.store = store;
         this.term = term;
         this.clock = clock;
@@ -76,8 +102,10 @@ final class Leadership {
         int brought = turn.size();
         keepHouse(turn);
         var tick = tick(turn);
+        tendQuarantines(turn);
         var refused = settle(turn);
         if (refused.isPresent()) {
+            reconciler.reset();
             apart = true;
             if (turn.size() == brought && !messages.isEmpty()) {
                 halve(messages, refused.get());
@@ -107,7 +135,57 @@ final class Leadership {
         if (!lost) {
             var own = turn(List.of());
             var _ = tick(own);
-            settleOwn(own);
+            if (settle(own).isPresent()) {
+                isolateRefusal();
+            }
+        }
+        if (!lost) {
+            var rest = turn(List.of());
+            tendQuarantines(rest);
+            settleOwn(rest);
+        }
+    }
+
+    /** Proposes the reconciler's changes for subsets of the workloads. The parts that the log accepts are committed. */
+    private void isolateRefusal() throws InterruptedException {
+        reconciler.reset();
+        Culprits.among(Workload.all(store.state()), quarantines.workloads(), Activity.COMMIT, this::proposeWithout)
+                .forEach((workload, bug) -> quarantines.quarantine(store.state(), workload, Activity.COMMIT, bug));
+    }
+
+    private Optional<Bug> proposeWithout(SortedSet<Workload> skipped) throws InterruptedException {
+        if (lost) {
+            return Optional.empty();
+        }
+        var turn = turn(List.of());
+        var bug = Bug.in(() -> turn.add(
+                "reconcile",
+                reconciler
+                        .trial(turn.draft(), liveness.observed(clock.now()), skipped)
+                        .changes()));
+        if (bug.isPresent()) {
+            return bug;
+        }
+        var refused = settle(turn);
+        refused.ifPresent(why -> LOG.warn("the log refuses changes of the reconciler: {}", why));
+        return refused.map(_ -> Bug.described("the Raft log rejected the reconciler's changes"));
+    }
+
+    /** Finishes the removals that the reconciler does not, and copies the quarantines into the state. */
+    private void tendQuarantines(Turn turn) {
+        if (safeMode) {
+            turn.add("remove in safe mode", Teardown.immediately(turn.draft()));
+            turn.add(
+                    "quarantine",
+                    turn.draft()
+                            .quarantines()
+                            .keys()
+                            .filter(workload -> workload.nameIn(turn.draft()).isEmpty())
+                            .<Change>map(Change.RemoveQuarantine::new)
+                            .toList());
+        } else {
+            turn.add("remove from quarantine", Teardown.of(turn.draft(), quarantines.workloads(), clock.now()));
+            turn.add("quarantine", quarantines.changes(turn.draft()));
         }
     }
 
@@ -123,6 +201,9 @@ final class Leadership {
     }
 
     private void keepHouse(Turn turn) {
+        if (safeMode) {
+            return;
+        }
         turn.add("every manager reads a newer format of the log", Formats.changes(turn.draft()));
         turn.add("a node can be passed on to", TransitAddresses.changes(turn.draft()));
         turn.add("liveness", liveness.changes(turn.draft(), clock.now()));
@@ -133,13 +214,23 @@ final class Leadership {
     }
 
     private Optional<Instant> nextLook(Tick tick) {
-        return Stream.of(tick.wakeAt(), liveness.wakeAt(store.state()), lag.wakeAt(store.state(), clock.now()))
+        if (safeMode) {
+            return Optional.empty();
+        }
+        return Stream.of(
+                        tick.wakeAt(),
+                        reconciler.wakeAt(clock.now()),
+                        liveness.wakeAt(store.state()),
+                        lag.wakeAt(store.state(), clock.now()))
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo);
     }
 
     private Tick tick(Turn turn) {
-        var tick = reconciler.tick(turn.draft(), liveness.observed(clock.now()), ids);
+        if (safeMode) {
+            return new Tick(List.of(), Optional.empty());
+        }
+        var tick = reconciler.tick(turn.draft(), liveness.observed(clock.now()));
         turn.add("reconcile", tick.changes());
         return tick;
     }
@@ -148,7 +239,9 @@ final class Leadership {
         switch (message) {
             case Message.Ask<?> ask -> plan(ask, turn);
             case Message.Reported(var node, var statuses, var taken) -> {
-                turn.add("reports of " + node, StatusReports.changes(turn.draft(), node, statuses, clock.now()));
+                if (Bug.in(() -> report(turn, node, statuses)).isPresent()) {
+                    statuses.forEach((task, status) -> reportAlone(turn, node, task, status));
+                }
                 turn.whenDone((revision, _) -> {
                     if (revision != null) {
                         taken.run();
@@ -176,6 +269,16 @@ final class Leadership {
         }
     }
 
+    private void report(Turn turn, NodeId node, SortedMap<TaskKey, Status> statuses) {
+        turn.add("reports of " + node, StatusReports.changes(turn.draft(), node, statuses, clock.now()));
+    }
+
+    private void reportAlone(Turn turn, NodeId node, TaskKey task, Status status) {
+        Bug.in(() -> report(turn, node, new TreeMap<>(Map.of(task, status))))
+                .ifPresent(bug -> Workload.of(turn.draft(), task.service())
+                        .ifPresent(workload -> quarantines.quarantine(turn.draft(), workload, Activity.REPORT, bug)));
+    }
+
     private <T> void plan(Message.Ask<T> ask, Turn turn) {
         if (ask.outcome().isDone()) {
             // Of a refused turn, in which it had its answer already.
@@ -184,7 +287,7 @@ final class Leadership {
         var request = ask.request();
         var answered = turn.draft().requests().get(request.id());
         if (answered.isPresent()) {
-            ask.outcome().complete(new Outcome.Done<>(request.again(answered.get())));
+            requests.repeat(ask, answered.get());
             return;
         }
         if (turn.answers(request.id())) {
@@ -192,33 +295,13 @@ final class Leadership {
             parts.addLast(ask);
             return;
         }
-        switch (request.plan(turn.draft(), new Request.Context(clock.now(), ids))) {
-            case Request.Planned.Refused<T>(var refusal) -> ask.outcome().complete(new Outcome.Refused<>(refusal));
-            case Request.Planned.Accepted<T>(var changes, var reply) -> {
-                var tooMuch = budget.refusal(turn.draft(), changes);
-                if (tooMuch.isPresent()) {
-                    ask.outcome().complete(new Outcome.Refused<>(tooMuch.get()));
-                    return;
-                }
-                turn.add(request.reason(), changes);
-                turn.answer(request.id());
-                turn.whenDone((revision, why) -> complete(ask.outcome(), revision, why, reply));
-            }
-        }
-    }
-
-    private static <T> void complete(
-            CompletableFuture<Outcome<T>> outcome,
-            @Nullable Revision revision,
-            String why,
-            java.util.function.Function<Revision, T> reply) {
-        outcome.complete(revision == null ? new Outcome.Unknown<>(why) : new Outcome.Done<>(reply.apply(revision)));
+        requests.plan(ask, turn, new Request.Context(clock.now(), ids));
     }
 
     private void settleOwn(Turn turn) throws InterruptedException {
         var refused = settle(turn);
         if (refused.isPresent()) {
-            throw new IllegalStateException("the reconciler made a transaction that the log refuses: " + refused.get());
+            throw new IllegalStateException("the leader made a transaction that the log refuses: " + refused.get());
         }
     }
 
@@ -262,7 +345,7 @@ final class Leadership {
     private static void refuse(Message message, String why) {
         if (message instanceof Message.Ask<?> ask) {
             LOG.warn("refused: {}: {}", ask.request().reason(), why);
-            answerRefused(ask, why);
+            RequestPlanner.refuse(ask, Refusal.of(Refusal.Kind.INVALID, why));
             return;
         }
         if (message instanceof Message.OfNode said) {
@@ -271,9 +354,5 @@ final class Leadership {
         if (message instanceof Message.Reported reported) {
             reported.taken().run();
         }
-    }
-
-    private static <T> void answerRefused(Message.Ask<T> ask, String why) {
-        ask.outcome().complete(new Outcome.Refused<>(Refusal.of(Refusal.Kind.INVALID, why)));
     }
 }

@@ -8,14 +8,19 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.control.containment.ContainedPictures;
+import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.store.Store;
 import io.stackctl.view.Comparisons;
+import io.stackctl.view.PartialPictures;
 import io.stackctl.view.Pictures;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -36,9 +41,27 @@ public final class Publisher implements Store.Listener {
     private final Comparisons comparisons = new LatestComparisons();
     private volatile Entering entering = Entering.NONE;
     private volatile boolean closed;
+    private final ContainedPictures derived;
+
+    /** False while {@link #pictures} holds only the state: in safe mode, or after a bug that belongs to no service. */
+    private volatile boolean assigning;
+
+    /** Used only by the store's thread. */
+    private boolean leading;
 
     public Publisher(ControlLoop loop) {
         this.loop = loop;
+        this.derived = new ContainedPictures(loop.quarantines());
+        this.assigning = !loop.inSafeMode();
+    }
+
+    /** Whether {@link #pictures} may be sent to nodes. Check this after reading them. */
+    public boolean assigning() {
+        return assigning;
+    }
+
+    public Quarantines quarantines() {
+        return loop.quarantines();
     }
 
     /** The newest state with all that is derived from it. */
@@ -118,23 +141,39 @@ public final class Publisher implements Store.Listener {
 
     @Override
     public void applied(ClusterState before, ClusterState after, Transaction transaction) {
-        entering = entering.next(after, transaction.changes());
-        publish(pictures.next(after, transaction.changes()));
+        if (assigning) {
+            entering = entering.next(after, transaction.changes());
+            publish(after, derived.next(pictures, after, transaction.changes()));
+        } else {
+            publish(after, Optional.empty());
+        }
     }
 
     @Override
     public void restored(ClusterState state) {
         entering = Entering.NONE;
-        publish(Pictures.of(state));
+        publish(state, loop.inSafeMode() ? Optional.empty() : derived.of(state));
     }
 
     @Override
     public void leaderStart(long term) {
+        leading = true;
+        if (!loop.inSafeMode()) {
+            quarantines().startLeading();
+            if (assigning) {
+                derived.reportFailing(state());
+            } else {
+                // The cause may have been removed since: a manager replays old entries when it starts.
+                publish(state(), derived.of(state()));
+            }
+        }
         hand(new Message.LeaderStarted(term));
     }
 
     @Override
     public void leaderStop() {
+        leading = false;
+        quarantines().stopLeading();
         hand(new Message.LeaderStopped());
     }
 
@@ -143,8 +182,16 @@ public final class Publisher implements Store.Listener {
         wake();
     }
 
-    private void publish(Pictures next) {
-        pictures = next;
+    /** A follower needs no pictures, so only a leader that has none must stop. */
+    private void publish(ClusterState state, Optional<Pictures> next) {
+        if (next.isPresent()) {
+            pictures = next.get();
+            assigning = true;
+        } else {
+            assigning = false;
+            pictures = PartialPictures.withoutViews(state);
+            derived.generalBug().filter(_ -> leading).ifPresent(bug -> loop.fail(bug.fatal(Activity.PUBLISH)));
+        }
         wake();
     }
 

@@ -19,7 +19,9 @@ public record Refusal(Kind kind, String sentence, List<String> details) {
         /** What was reviewed is not what would be done. */
         STALE_PLAN,
         /** Somebody else holds the lock. */
-        LOCKED
+        LOCKED,
+        /** A bug in stackctl. */
+        INTERNAL
     }
 
     public Refusal {

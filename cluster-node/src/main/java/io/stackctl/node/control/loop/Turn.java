@@ -44,9 +44,10 @@ final class Turn {
 
     void add(String reason, List<Change> more) {
         if (!more.isEmpty()) {
+            // First, so that an exception leaves the turn as it was.
+            draft = draft.with(more);
             reasons.add(reason);
             changes.addAll(more);
-            draft = draft.with(more);
         }
     }
 

@@ -4,6 +4,8 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
+import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.LoopLimits;
 import io.stackctl.node.control.loop.Outcome;
 import io.stackctl.node.control.loop.Refusal;
@@ -18,9 +20,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The one place where outcomes become answers of the protocol. */
 public final class Replies {
+    private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
+
     /** Work that ends in an answer or in a status of the protocol. */
     public interface Work<R> {
         R run() throws StatusException, DecodeException, InterruptedException;
@@ -45,9 +51,18 @@ public final class Replies {
             observer.onError(
                     Status.UNAVAILABLE.withDescription("the daemon is stopping").asException());
             return;
+        } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError thrown) {
+            observer.onError(internal(Bug.of(thrown)));
+            return;
         }
         observer.onNext(reply);
         observer.onCompleted();
+    }
+
+    /** Logs a bug that a call hit outside the control loop, and returns the error for its client. */
+    public static StatusException internal(Bug bug) {
+        LOG.error("internal error while {}: {}", Activity.REQUEST.description(), bug.cause(), bug.trace());
+        return Status.INTERNAL.withDescription(bug.forClient()).asException();
     }
 
     /** What somebody reads whose tool has asked again and again, and got no answer. */
@@ -123,7 +138,7 @@ public final class Replies {
             case CANNOT_BE_PLACED -> ProblemKind.PROBLEM_KIND_CANNOT_BE_PLACED;
             case STALE_PLAN -> ProblemKind.PROBLEM_KIND_STALE_PLAN;
             case LOCKED -> ProblemKind.PROBLEM_KIND_LOCKED;
-            case INVALID, NOT_FOUND, ALREADY_EXISTS, CONFLICT -> ProblemKind.PROBLEM_KIND_UNSPECIFIED;
+            case INVALID, NOT_FOUND, ALREADY_EXISTS, CONFLICT, INTERNAL -> ProblemKind.PROBLEM_KIND_UNSPECIFIED;
         };
     }
 
@@ -135,6 +150,7 @@ public final class Replies {
         return switch (kind) {
             case INVALID -> Status.INVALID_ARGUMENT;
             case NOT_FOUND -> Status.NOT_FOUND;
+            case INTERNAL -> Status.INTERNAL;
             case ALREADY_EXISTS -> Status.ALREADY_EXISTS;
             case CONFLICT, CANNOT_BE_PLACED, STALE_PLAN, LOCKED -> Status.FAILED_PRECONDITION;
         };

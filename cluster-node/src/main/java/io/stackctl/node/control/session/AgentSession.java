@@ -4,6 +4,8 @@ import io.grpc.Status;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.control.loop.Publisher;
@@ -12,6 +14,7 @@ import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.Looks;
 import io.stackctl.view.Pictures;
 import io.stackctl.wire.Nanos;
+import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.Heartbeat;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.ReportsAccepted;
@@ -90,7 +93,8 @@ public final class AgentSession {
         this.takesHostQuestions = peer.takesHostQuestions();
         this.formats = peer.formats();
         this.node = peer.node();
-        this.assignments = new AssignmentFeed(peer.takesPieces(), peer.formats(), publisher.comparisons());
+        this.assignments = new AssignmentFeed(
+                peer.takesPieces(), peer.formats(), publisher.comparisons(), publisher.quarantines());
         this.number = number;
         this.publisher = publisher;
         this.loop = loop;
@@ -122,6 +126,15 @@ public final class AgentSession {
 
     /** Sends until the session is over. */
     void run() {
+        // The agent reconnects, and keeps its containers meanwhile.
+        Bug.in(this::serve).ifPresent(this::record);
+    }
+
+    private void record(Bug bug) {
+        publisher.quarantines().record(Activity.ASSIGN, "node " + node, bug);
+    }
+
+    private void serve() {
         try {
             if (sendWelcome()) {
                 sendPictures();
@@ -257,9 +270,19 @@ public final class AgentSession {
 
     /** False when the session is over. */
     private boolean sendPicture(Pictures pictures) throws InterruptedException {
-        var picture = pictures.picture(node);
-        looked = picture.revision();
-        var news = assignments.next(picture, pictures.state());
+        looked = pictures.state().revision();
+        if (!publisher.assigning()) {
+            return true;
+        }
+        Optional<Assignments> news;
+        try {
+            news = assignments.next(pictures.picture(node), pictures.state());
+        } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError thrown) {
+            // No workload is to blame. The node keeps what it has and is reported as out of sync; the next revision
+            // retries.
+            record(Bug.of(thrown));
+            return true;
+        }
         if (news.isPresent()) {
             acknowledgements.sending(looked);
             return send(ManagerMessage.newBuilder().setAssignments(news.get()).build());

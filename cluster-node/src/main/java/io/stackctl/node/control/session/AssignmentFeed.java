@@ -3,6 +3,8 @@ package io.stackctl.node.control.session;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.ServiceLogins;
+import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.AssignedFile;
@@ -32,13 +34,18 @@ final class AssignmentFeed {
     private Optional<NodePicture> told = Optional.empty();
     private SortedMap<ServiceId, ServiceLogins> loginsTold = Immutable.emptyMap();
     private long sequence;
+    private final AssignmentGuard guard;
+
+    /** Secrets and configs that the node needs and that could not be opened. Every revision retries them. */
+    private SortedSet<AssignedFile.ContentKey> withheld = new TreeSet<>();
 
     /**
      * @param takesPieces contents may come in pieces
      * @param formats the highest log format whose fields the node knows: it would refuse a message with others
      * @param comparisons of all sessions
      */
-    AssignmentFeed(boolean takesPieces, int formats, Comparisons comparisons) {
+    AssignmentFeed(boolean takesPieces, int formats, Comparisons comparisons, Quarantines quarantines) {
+        this.guard = new AssignmentGuard(quarantines);
         this.comparisons = comparisons;
         this.formats = formats;
         this.contents = new ContentPieces(takesPieces);
@@ -46,27 +53,58 @@ final class AssignmentFeed {
 
     /** Empty when this picture brings the node nothing. */
     Optional<Assignments> next(NodePicture picture, ClusterState state) {
-        var delta = told.map(before -> since(before, picture));
         var logins = AssignedLogins.of(state, picture);
+        if (!withheld.isEmpty()) {
+            return withoutFailingParts(picture, logins, state);
+        }
+        return Bug.attempt(
+                () -> next(picture, logins, withheld, state), _ -> withoutFailingParts(picture, logins, state));
+    }
+
+    private Optional<Assignments> withoutFailingParts(
+            NodePicture picture, SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
+        var encodable = guard.encodable(picture, told, state);
+        var unopenable = guard.unopenable(missing(contentsOf(Optional.of(encodable))), encodable, state);
+        return next(encodable, guard.openable(logins, state), unopenable, state);
+    }
+
+    /** Counts nothing as sent unless the whole message was built. */
+    private Optional<Assignments> next(
+            NodePicture picture,
+            SortedMap<ServiceId, ServiceLogins> logins,
+            SortedSet<AssignedFile.ContentKey> unopenable,
+            ClusterState state) {
+        var delta = told.map(before -> since(before, picture));
         boolean loggedIn = logins.equals(loginsTold);
-        if (delta.isPresent() && delta.get().isEmpty() && loggedIn) {
+        if (delta.isPresent() && delta.get().isEmpty() && loggedIn && unopenable.equals(withheld)) {
             return Optional.empty();
         }
         var message = delta.map(PictureCodec::toMessage).orElseGet(() -> PictureCodec.toMessage(picture));
         if (!loggedIn) {
             AssignedLogins.add(message, logins, state);
-            loginsTold = logins;
         }
         var named = contentsOf(Optional.of(picture));
-        var fresh = new TreeSet<>(named);
-        fresh.removeAll(contentsOf(told));
+        var fresh = missing(named);
+        fresh.removeAll(unopenable);
         contents.add(message, fresh, named, state);
-        told = Optional.of(picture);
         message.setPrecedence(state.precedence())
-                .setSequence(++sequence)
+                .setSequence(sequence + 1)
                 .setRevision(picture.revision().value());
-        return Optional.of(
-                formats < LogFormat.HIGHEST ? FieldFormats.without(message.build(), formats) : message.build());
+        var built = formats < LogFormat.HIGHEST ? FieldFormats.without(message.build(), formats) : message.build();
+        sequence++;
+        told = Optional.of(picture);
+        loginsTold = logins;
+        withheld = unopenable;
+        return Optional.of(built);
+    }
+
+    /** Those of the named contents that the node has not been sent. */
+    private SortedSet<AssignedFile.ContentKey> missing(SortedSet<AssignedFile.ContentKey> named) {
+        var sent = contentsOf(told);
+        sent.removeAll(withheld);
+        var missing = new TreeSet<>(named);
+        missing.removeAll(sent);
+        return missing;
     }
 
     private PictureDelta since(NodePicture before, NodePicture now) {

@@ -8,9 +8,11 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.event.ClusterEvent;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.store.Store;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class EventLogTest {
     private static final Instant BEGIN = Instant.parse("2030-01-01T00:00:00Z");
 
-    private final EventLog log = new EventLog(new Deaf());
+    private final EventLog log = new EventLog(new Deaf(), new Quarantines(InstantSource.system(), () -> {}));
     private ClusterState state = ClusterState.EMPTY;
 
     @Test

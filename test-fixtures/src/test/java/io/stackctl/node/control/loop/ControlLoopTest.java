@@ -254,8 +254,8 @@ final class ControlLoopTest {
     }
 
     @Test
-    void aFaultOfOursEndsTheProcess() throws Exception {
-        var _ = loop.ask(new Request<String>() {
+    void aBugInAPlannerFailsOnlyItsRequest() throws Exception {
+        var outcome = ask(new Request<String>() {
             @Override
             public RequestId id() {
                 return new RequestId("broken");
@@ -276,7 +276,11 @@ final class ControlLoopTest {
                 return "";
             }
         });
-        assertThat(fatal.get(LIMIT_SECONDS, TimeUnit.SECONDS)).hasMessage("broken on purpose");
+        assertThat(outcome.toString())
+                .contains("INTERNAL", "nothing was changed")
+                .doesNotContain("broken on purpose");
+        assertThat(ask(new Put("r1", "a"))).isEqualTo(new Outcome.Done<>("revision 1"));
+        assertThat(fatal).isNotDone();
     }
 
     private Outcome<String> ask(Request<String> request) throws Exception {

@@ -1,0 +1,24 @@
+package io.stackctl.node.control.containment;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Workload;
+import java.util.Optional;
+
+/** Maps a change to its workload. */
+public final class AffectedWorkloads {
+    private AffectedWorkloads() {}
+
+    /** Empty if the change is not one of a stack, a service or their parts, or if the workload is not in that state. */
+    public static Optional<Workload> of(ClusterState state, Change change) {
+        return switch (change) {
+            case Change.PutStack(var stack) -> Optional.of(new Workload.OfStack(stack.id()));
+            case Change.PutService(var service) -> Optional.of(Workload.of(service));
+            case Change.PutSpec(var key, var _) -> Workload.of(state, key.service());
+            case Change.PutLogins(var logins) -> Workload.of(state, logins.service());
+            case Change.RemoveLogins(var service) -> Workload.of(state, service);
+            case Change.PutTask(var task) -> Workload.of(state, task.service());
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,67 @@
+package io.stackctl.node.control.containment;
+
+import io.stackctl.cluster.Workload;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Finds the workloads that make a computation fail, by bisection. Each trial includes everything that has passed so far, so
+ * the search also finds a failure that needs two workloads, and what remains has passed together.
+ */
+public final class Culprits<E extends Exception> {
+
+    /** Runs the computation without some workloads. */
+    public interface Trial<E extends Exception> {
+        Optional<Bug> without(SortedSet<Workload> skipped) throws E;
+    }
+
+    private final Trial<E> trial;
+    private final TreeSet<Workload> skipped;
+    private final SortedMap<Workload, Bug> found = new TreeMap<>();
+    private int trials;
+
+    private Culprits(Trial<E> trial, Collection<Workload> all) {
+        this.trial = trial;
+        this.skipped = new TreeSet<>(all);
+    }
+
+    /**
+     * Searches all workloads except those in {@code known}, which every trial skips.
+     *
+     * @throws IllegalStateException if the computation fails without any workload
+     */
+    public static <E extends Exception> SortedMap<Workload, Bug> among(
+            List<Workload> all, SortedSet<Workload> known, Activity activity, Trial<E> trial) throws E {
+        var search = new Culprits<>(trial, all);
+        var general = trial.without(search.skipped);
+        if (general.isPresent()) {
+            throw general.get().fatal(activity);
+        }
+        search.admit(all.stream().filter(workload -> !known.contains(workload)).toList());
+        return search.found;
+    }
+
+    private void admit(List<Workload> group) throws E {
+        if (group.isEmpty()) {
+            return;
+        }
+        group.forEach(workload -> skipped.remove(workload));
+        trials++;
+        var bug = trial.without(skipped);
+        if (bug.isEmpty()) {
+            return;
+        }
+        skipped.addAll(group);
+        if (group.size() == 1 || trials >= ContainmentLimits.TRIALS) {
+            group.forEach(workload -> found.put(workload, bug.get()));
+        } else {
+            admit(group.subList(0, group.size() / 2));
+            admit(group.subList(group.size() / 2, group.size()));
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.stackctl.node.control.loop;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Ids;
+import io.stackctl.cluster.Workload;
+import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.containment.ContainmentLimits;
+import io.stackctl.node.control.containment.Culprits;
+import io.stackctl.node.control.containment.Quarantines;
+import io.stackctl.reconcile.Observed;
+import io.stackctl.reconcile.Tick;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Runs the reconciler for one term, and quarantines the workloads on which it throws. It isolates them from outside, by
+ * repeating the tick on subsets, so the stages need no error handling and a tick that succeeds costs nothing extra.
+ */
+final class ContainedReconciler {
+    private final Supplier<TickSource> reconcilers;
+    private final Quarantines quarantines;
+    private final Ids ids;
+
+    /** When to retry each workload that failed in a tick. */
+    private final SortedMap<Workload, Instant> retries = new TreeMap<>();
+
+    private TickSource reconciler;
+    private Tick lastTrial = new Tick(List.of(), Optional.empty());
+
+    ContainedReconciler(Supplier<TickSource> reconcilers, Quarantines quarantines, Ids ids) {
+        this.reconcilers = reconcilers;
+        this.quarantines = quarantines;
+        this.ids = ids;
+        this.reconciler = reconcilers.get();
+    }
+
+    /** @throws IllegalStateException if the tick fails without any workload */
+    Tick tick(ClusterState state, Observed observed) {
+        retry(state, observed);
+        var skipped = quarantines.workloads();
+        return Bug.attempt(
+                () -> reconciler.tick(state, skipped.isEmpty() ? observed : observed.skipping(skipped), ids),
+                bug -> isolate(state, observed, skipped, bug));
+    }
+
+    /** A tick that neither uses nor affects what the reconciler has cached. */
+    Tick trial(ClusterState state, Observed observed, SortedSet<Workload> skipped) {
+        return reconcilers.get().tick(state, observed.skipping(skipped), ids);
+    }
+
+    /** Call when the changes of a tick are discarded: the reconciler's cache assumes that they were applied. */
+    void reset() {
+        reconciler = reconcilers.get();
+    }
+
+    /** When quarantined workloads need the next turn: for a retry, or for the timeout of a removal. */
+    Optional<Instant> wakeAt(Instant now) {
+        return quarantines.workloads().isEmpty()
+                ? Optional.empty()
+                : retries.values().stream()
+                        .min(Instant::compareTo)
+                        .or(() -> Optional.of(now.plus(ContainmentLimits.RETRY)));
+    }
+
+    private Tick isolate(ClusterState state, Observed observed, SortedSet<Workload> known, Bug first) {
+        reset();
+        var culprits = Culprits.among(
+                Workload.all(state),
+                known,
+                Activity.RECONCILE,
+                skipped -> Bug.in(() -> lastTrial = trial(state, observed, skipped)));
+        if (culprits.isEmpty()) {
+            quarantines.record(Activity.RECONCILE, "not reproducible", first);
+        }
+        culprits.forEach((workload, bug) -> {
+            quarantines.quarantine(state, workload, Activity.RECONCILE, bug);
+            retries.put(workload, observed.now().plus(ContainmentLimits.RETRY));
+        });
+        // The last trial that passed covered every workload except the culprits.
+        return lastTrial;
+    }
+
+    /** A bug may depend on something that passes, such as a node that is down. */
+    private void retry(ClusterState state, Observed observed) {
+        if (retries.isEmpty()) {
+            return;
+        }
+        retries.keySet().retainAll(quarantines.workloads());
+        var due = retries.entrySet().stream()
+                .filter(retry -> !observed.now().isBefore(retry.getValue()))
+                .map(Map.Entry::getKey)
+                .limit(ContainmentLimits.RETRIES_PER_TURN)
+                .toList();
+        for (var workload : due) {
+            var others = new TreeSet<>(Workload.all(state));
+            others.remove(workload);
+            var bug = Bug.in(() -> trial(state, observed, others));
+            if (bug.isPresent()) {
+                quarantines.quarantine(state, workload, Activity.RECONCILE, bug.get());
+                retries.put(workload, observed.now().plus(ContainmentLimits.RETRY));
+            } else {
+                quarantines.lift(workload);
+                retries.remove(workload);
+            }
+        }
+    }
+}

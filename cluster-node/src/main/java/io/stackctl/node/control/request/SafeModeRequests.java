@@ -1,0 +1,20 @@
+package io.stackctl.node.control.request;
+
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.control.loop.SafeMode;
+
+/** The requests that a leader in safe mode accepts: removals, and those without which a manager cannot come up. */
+public final class SafeModeRequests implements SafeMode {
+    @Override
+    public boolean permits(Request<?> request) {
+        if (request instanceof PartOfStack<?> part) {
+            return permits(part.request());
+        }
+        return request instanceof StackRequests.Remove
+                || request instanceof ServiceRequests.Remove
+                || request instanceof NetworkRequests.Remove
+                || request instanceof ContentRequests.Remove
+                || request instanceof FoundCluster
+                || request instanceof StandAlone;
+    }
+}

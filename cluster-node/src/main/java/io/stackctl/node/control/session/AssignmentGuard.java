@@ -1,0 +1,133 @@
+package io.stackctl.node.control.session;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.ServiceLogins;
+import io.stackctl.cluster.Workload;
+import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.control.containment.Bug;
+import io.stackctl.node.control.containment.Quarantines;
+import io.stackctl.spec.ImageRegistry;
+import io.stackctl.view.AssignedFile;
+import io.stackctl.view.FallbackAssignments;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.TaskAssignment;
+import io.stackctl.wire.PictureCodec;
+import io.stackctl.wire.proto.Assignments;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Leaves out of one session's messages what triggers a bug, and reports its workload. The node still receives everything
+ * else, and keeps the containers that it has.
+ */
+final class AssignmentGuard {
+    private final Quarantines quarantines;
+
+    AssignmentGuard(Quarantines quarantines) {
+        this.quarantines = quarantines;
+    }
+
+    /** The picture with substitutes for the tasks that cannot be encoded. {@code told}: what the node has. */
+    NodePicture encodable(NodePicture picture, Optional<NodePicture> told, ClusterState state) {
+        var tasks = new TreeMap<>(picture.tasks());
+        for (var assignment : picture.tasks().values()) {
+            encodingBug(picture, assignment).ifPresent(bug -> {
+                var task = state.tasks().get(assignment.key()).orElseThrow();
+                report(state, task.service(), FallbackAssignments.needed(state, task), bug);
+                tasks.remove(task.key());
+                FallbackAssignments.of(
+                                state, task, told.map(last -> last.tasks().get(task.key())))
+                        .stream()
+                        .filter(substitute -> encodingBug(picture, substitute).isEmpty())
+                        .findFirst()
+                        // A running task must not vanish; without a substitute the whole message is held back.
+                        .or(() -> Optional.of(assignment)
+                                .filter(_ -> task.wanted() && task.phase().compareTo(Phase.READY) >= 0))
+                        .ifPresent(substitute -> tasks.put(task.key(), substitute));
+            });
+        }
+        return new NodePicture(
+                picture.revision(),
+                picture.node(),
+                tasks,
+                picture.networks(),
+                picture.zones(),
+                picture.frontends(),
+                picture.endpoints(),
+                picture.transit(),
+                picture.services());
+    }
+
+    private static Optional<Bug> encodingBug(NodePicture picture, TaskAssignment task) {
+        var alone = new NodePicture(
+                picture.revision(),
+                picture.node(),
+                new TreeMap<>(Map.of(task.key(), task)),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                List.of());
+        return Bug.in(() -> PictureCodec.toMessage(alone));
+    }
+
+    /** The registry credentials that can be opened. */
+    SortedMap<ServiceId, ServiceLogins> openable(SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
+        var passing = new TreeMap<ServiceId, ServiceLogins>();
+        logins.forEach((service, all) -> {
+            var registries = new TreeMap<>(all.registries());
+            all.registries().forEach((registry, login) -> {
+                var alone = new TreeMap<>(
+                        Map.of(service, new ServiceLogins(service, new TreeMap<>(Map.of(registry, login)))));
+                Bug.in(() -> AssignedLogins.add(Assignments.newBuilder(), alone, state))
+                        .ifPresent(bug -> {
+                            registries.remove(registry);
+                            report(state, service, pullsFrom(state, service, registry), bug);
+                        });
+            });
+            if (!registries.isEmpty()) {
+                passing.put(service, new ServiceLogins(service, registries));
+            }
+        });
+        return passing;
+    }
+
+    private static boolean pullsFrom(ClusterState state, ServiceId service, String registry) {
+        return state.services()
+                .get(service)
+                .flatMap(found -> state.specs().get(found.spec()))
+                .filter(spec -> ImageRegistry.of(spec.container().image()).equals(registry))
+                .isPresent();
+    }
+
+    /** Those of the secrets and configs that cannot be opened. The agent does not start a task until it has them all. */
+    SortedSet<AssignedFile.ContentKey> unopenable(
+            Collection<AssignedFile.ContentKey> keys, NodePicture picture, ClusterState state) {
+        var failing = new TreeSet<AssignedFile.ContentKey>();
+        for (var key : keys) {
+            Bug.in(() -> new Contents(state).of(key)).ifPresent(bug -> {
+                failing.add(key);
+                picture.tasks().values().stream()
+                        .filter(assignment -> assignment.files().stream()
+                                .anyMatch(file -> file.content().equals(key)))
+                        .flatMap(assignment -> state.tasks().get(assignment.key()).stream())
+                        .forEach(task -> report(state, task.service(), FallbackAssignments.needed(state, task), bug));
+            });
+        }
+        return failing;
+    }
+
+    private void report(ClusterState state, ServiceId service, boolean needed, Bug bug) {
+        Workload.of(state, service)
+                .filter(_ -> needed)
+                .ifPresentOrElse(
+                        workload -> quarantines.report(state, workload, Activity.ASSIGN, bug),
+                        () -> quarantines.record(Activity.ASSIGN, "an outdated task", bug));
+    }
+}

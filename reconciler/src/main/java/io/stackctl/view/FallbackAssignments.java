@@ -1,0 +1,80 @@
+package io.stackctl.view;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.spec.NewService;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What to send to a node for a task whose assignment cannot be computed or encoded. An agent removes the container of a
+ * task that it is no longer sent, and a task that is to stop must reach its agent to be reported as stopped.
+ */
+public final class FallbackAssignments {
+    private static final String UNKNOWN = "unknown";
+
+    private FallbackAssignments() {}
+
+    /** Whether the service depends on this task. A failure for an outdated task must not block its replacement. */
+    public static boolean needed(ClusterState state, Task task) {
+        return task.wanted()
+                && task.alive()
+                && state.services()
+                        .get(task.service())
+                        .filter(service -> service.version().equals(task.version()))
+                        .isPresent();
+    }
+
+    /**
+     * Substitutes, the most complete first. Empty if the task must be withheld: no container may be created from a partial
+     * assignment.
+     *
+     * @param previous the last assignment of the task that was computed or sent
+     */
+    public static List<TaskAssignment> of(ClusterState state, Task task, Optional<TaskAssignment> previous) {
+        var substitutes = new ArrayList<TaskAssignment>();
+        previous.ifPresent(last -> substitutes.add(assignment(task, last.spec(), last.files())));
+        if (!task.wanted() || task.phase().compareTo(Phase.READY) >= 0) {
+            var spec = state.specs().get(task.spec());
+            spec.ifPresent(known -> substitutes.add(assignment(task, known, List.of())));
+            substitutes.add(assignment(
+                    task, spec.map(FallbackAssignments::minimal).orElseGet(() -> placeholder(state, task)), List.of()));
+        }
+        return substitutes;
+    }
+
+    private static TaskAssignment assignment(Task task, ServiceSpec spec, List<AssignedFile> files) {
+        return new TaskAssignment(
+                task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), files);
+    }
+
+    /** The agent finds the container by the service's name, and must keep enforcing a lease. */
+    private static ServiceSpec minimal(ServiceSpec spec) {
+        var bare = NewService.of(spec.name(), spec.container().image());
+        return new ServiceSpec(
+                bare.name(),
+                bare.labels(),
+                bare.container(),
+                spec.mode(),
+                bare.resources(),
+                bare.restart(),
+                bare.update(),
+                bare.rollback(),
+                bare.placement(),
+                bare.networks(),
+                bare.ports(),
+                bare.endpointMode(),
+                spec.pace(),
+                bare.dependencies(),
+                bare.forceUpdate());
+    }
+
+    private static ServiceSpec placeholder(ClusterState state, Task task) {
+        return NewService.of(
+                state.services().get(task.service()).map(Service::name).orElse(UNKNOWN), UNKNOWN);
+    }
+}

@@ -1,0 +1,43 @@
+package io.stackctl.view;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskKey;
+import java.util.Optional;
+
+/** The steps of {@link Pictures} that concern one task or service, each with its result in case of a bug. */
+final class GuardedViews {
+    private GuardedViews() {}
+
+    static Table<NodeId, Table<TaskKey, TaskAssignment>> assigned(
+            ViewGuard guard, Table<NodeId, Table<TaskKey, TaskAssignment>> placed, ClusterState state, Task task) {
+        if (task.node().isEmpty()) {
+            return placed;
+        }
+        var node = task.node().get();
+        var onNode = placed.get(node).orElse(Table.empty());
+        return guard.<Optional<TaskAssignment>>attempt(
+                        task.service(),
+                        () -> FallbackAssignments.needed(state, task),
+                        () -> Optional.of(Assignments.of(state, task)),
+                        () -> FallbackAssignments.of(state, task, onNode.get(task.key())).stream()
+                                .findFirst())
+                .map(assignment -> placed.with(node, onNode.with(task.key(), assignment)))
+                .orElse(placed);
+    }
+
+    static Endpoints with(ViewGuard guard, Endpoints endpoints, ClusterState state, Task task) {
+        return guard.attempt(
+                task.service(),
+                () -> FallbackAssignments.needed(state, task),
+                () -> endpoints.with(state, task),
+                () -> endpoints);
+    }
+
+    static ServiceAddresses with(ViewGuard guard, ServiceAddresses addresses, ClusterState state, Service service) {
+        return guard.attempt(service.id(), () -> true, () -> addresses.with(state, service), () -> addresses);
+    }
+}

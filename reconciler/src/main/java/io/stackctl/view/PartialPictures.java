@@ -1,0 +1,41 @@
+package io.stackctl.view;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.Workload;
+import java.util.ArrayList;
+import java.util.SortedSet;
+
+/** Pictures that leave out views which cannot be computed. */
+public final class PartialPictures {
+    private PartialPictures() {}
+
+    /** Only the state. An agent that received this would remove all its containers. */
+    public static Pictures withoutViews(ClusterState state) {
+        var none = Pictures.of(ClusterState.EMPTY);
+        return new Pictures(state, none.byNode(), none.names(), none.frontends(), none.common());
+    }
+
+    /** Keeps the tasks of the skipped workloads assigned, but omits their DNS names, addresses and published ports. */
+    public static Pictures without(ClusterState state, SortedSet<Workload> skipped, ViewGuard guard) {
+        var rest = state;
+        var tasks = new ArrayList<Task>();
+        for (var service : state.services()) {
+            if (skipped.contains(Workload.of(service))) {
+                rest = rest.with(new Change.RemoveService(service.id()));
+                state.tasks().of(service.id()).forEach((_, task) -> tasks.add(task));
+            }
+        }
+        var partial = Pictures.of(
+                rest.with(tasks.stream()
+                        .<Change>map(task -> new Change.RemoveTask(task.key()))
+                        .toList()),
+                guard);
+        var placed = partial.byNode();
+        for (var task : tasks) {
+            placed = GuardedViews.assigned(guard, placed, state, task);
+        }
+        return new Pictures(state, placed, partial.names(), partial.frontends(), partial.common());
+    }
+}

@@ -1,0 +1,15 @@
+package io.stackctl.node;
+
+import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.metrics.ManagerMeasures;
+import java.util.Map;
+
+/** Reads the bug counters of a daemon that runs in the test's process. */
+public final class DaemonBugs {
+    private DaemonBugs() {}
+
+    /** Empty unless the daemon is an unlocked manager. */
+    public static Map<Activity, Long> of(NodeDaemon daemon) {
+        return daemon.signs().measured().manager().map(ManagerMeasures::bugs).orElse(Map.of());
+    }
+}
