@@ -24,6 +24,11 @@ public enum Phase {
         return compareTo(COMPLETE) >= 0;
     }
 
+    /** The task's container may be running: a task stays in STARTING until its container is healthy. */
+    public boolean started() {
+        return this == STARTING || this == RUNNING;
+    }
+
     /** The task ended against the user's will. */
     public boolean failure() {
         return this == FAILED || this == REJECTED;

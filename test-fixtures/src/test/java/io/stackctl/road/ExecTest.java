@@ -69,6 +69,32 @@ class ExecTest {
     }
 
     @Test
+    void aContainerThatIsNotHealthyYetTakesCommandsAndFilesAndShowsItsLog() throws IOException {
+        var file = machine.write("starting.yml", """
+                services:
+                  db:
+                    image: %s
+                    command: ["sh", "-c", "echo waiting; exec sleep 100000"]
+                    stop_grace_period: 1s
+                    healthcheck: {test: ["CMD", "false"], interval: 1s, start_period: 10m}
+                """.formatted(TestImages.BOX));
+        good("deploy", "--detach", "-c", file.toString(), "early");
+        try {
+            Await.until(
+                    "exec works",
+                    LIMIT,
+                    () -> machine.ask("exec", "early_db", "--", "true").code() == 0);
+
+            good("cp", file.toString(), "early_db:/copied");
+            assertThat(good("exec", "early_db.1", "--", "cat", "/copied")).contains("start_period");
+            assertThat(good("logs", "early_db")).contains("waiting");
+            assertThat(good("ps", "early")).contains("Starting");
+        } finally {
+            good("rm", "early");
+        }
+    }
+
+    @Test
     void whatIsPipedInComesOutWholeAndTheCommandSeesItsEnd() {
         var text = "0123456789abcdef".repeat(1 << 16);
         var ended = machine.run(text.getBytes(StandardCharsets.US_ASCII), "exec", "-i", "demo_web", "cat");

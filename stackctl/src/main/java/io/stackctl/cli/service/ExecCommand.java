@@ -20,10 +20,11 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl exec -it demo_web sh",
-            "  stackctl exec demo_web.2 cat /etc/hostname",
+            "  stackctl exec demo_web.2 -- cat /etc/hostname",
             "  stackctl exec -i demo_db psql -U app < dump.sql",
             "",
-            "Of a service the first task that runs is meant. A task is named as in ps, as its container in docker ps, or by its ID.",
+            "For a service, the first running task is used, or else one that is not healthy yet.",
+            "A task is named as in ps, as its container in docker ps, or by its ID.",
             "The command's own exit code is returned. It is hung up on when stackctl is interrupted or loses its connection."
         })
 public final class ExecCommand implements Callable<Integer>, Completed {
@@ -83,12 +84,13 @@ public final class ExecCommand implements Callable<Integer>, Completed {
 
     @Override
     public Integer call() throws Exception {
+        var program = ContainerArguments.program(target, command);
         boolean typed = terminal && !noTerminal && interactive;
         if (typed && !context.terminal().inIsTerminal()) {
             throw CommandException.error("the input device is not a TTY: leave out -t, or give -T");
         }
         try (var client = context.connect()) {
-            var order = order(RunningTask.find(client, target).id().value());
+            var order = order(RunningTask.find(client, target).id().value(), program);
             var raw = typed ? RawTerminal.enter() : Optional.<RawTerminal>empty();
             try (var remote = client.containers().exec(order)) {
                 var conversation = new Conversation(context.terminal(), remote);
@@ -105,9 +107,9 @@ public final class ExecCommand implements Callable<Integer>, Completed {
         }
     }
 
-    private RemoteCommand.Order order(String task) {
+    private RemoteCommand.Order order(String task, List<String> program) {
         var variables = LocalVariables.of(environment, context.environment());
         var size = terminal && !noTerminal ? Optional.of(Conversation.size()) : Optional.<Size>empty();
-        return new RemoteCommand.Order(task, command, variables, user, directory, size, interactive, privileged);
+        return new RemoteCommand.Order(task, program, variables, user, directory, size, interactive, privileged);
     }
 }

@@ -111,7 +111,10 @@ public final class RunCommand implements Callable<Integer>, Completed {
                             || found.service().id().value().equals(model))
                     .findFirst();
             var changes = new OneTask.Changes(
-                    command, LocalVariables.of(environment, context.environment()), user, directory);
+                    ContainerArguments.withoutSeparator(command),
+                    LocalVariables.of(environment, context.environment()),
+                    user,
+                    directory);
             if (service.isEmpty()) {
                 checkImage(client);
             }

@@ -36,8 +36,10 @@ public final class RunningTask {
             throw unknown(name, services);
         }
         return meant.stream()
-                .filter(task -> task.phase() == Phase.RUNNING)
-                .min(Comparator.comparing(Task::slot).thenComparing(Task::born, Comparator.reverseOrder()))
+                .filter(task -> task.phase().started())
+                .min(Comparator.comparing((Task task) -> task.phase() != Phase.RUNNING)
+                        .thenComparing(Task::slot)
+                        .thenComparing(Task::born, Comparator.reverseOrder()))
                 .orElseThrow(() -> CommandException.error("no container of " + name
                         + " runs now: stackctl service ps --no-trunc SERVICE shows its tasks, and why"));
     }

@@ -6,7 +6,6 @@ import io.stackctl.cli.listing.Sizes;
 import io.stackctl.cli.output.Layout;
 import io.stackctl.cli.usage.TopCommand.By;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.template.Value;
 import java.util.ArrayList;
@@ -58,9 +57,7 @@ final class UsageRows {
             List<ServiceState> services, By by, UsageSamples samples, Map<NodeId, String> hostnames) {
         var rows = new UsageRows(by, samples, hostnames);
         for (var service : services) {
-            service.tasks().stream()
-                    .filter(task -> task.phase() == Phase.RUNNING)
-                    .forEach(task -> rows.add(service, task));
+            service.tasks().stream().filter(task -> task.phase().started()).forEach(task -> rows.add(service, task));
         }
         return rows.sorted();
     }

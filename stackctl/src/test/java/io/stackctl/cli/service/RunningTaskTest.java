@@ -34,6 +34,23 @@ class RunningTaskTest {
     }
 
     @Test
+    void aTaskThatIsNotHealthyYetIsUsedWhenNoneIs() throws CommandException {
+        var mixed = service("web")
+                .task(task(1, Phase.STARTING).id("starting"))
+                .task(task(2, Phase.RUNNING).id("healthy"))
+                .build();
+        var starting = service("db")
+                .task(task(1, Phase.PREPARING).id("pulling"))
+                .task(task(2, Phase.STARTING).id("initiating"))
+                .build();
+        var services = List.of(mixed, starting);
+
+        assertThat(RunningTask.find(services, "demo_web").id().value()).isEqualTo("healthy");
+        assertThat(RunningTask.find(services, "demo_web.1").id().value()).isEqualTo("starting");
+        assertThat(RunningTask.find(services, "demo_db").id().value()).isEqualTo("initiating");
+    }
+
+    @Test
     void theBeginningOfAnIdHasToMeanOneTask() throws CommandException {
         assertThat(found("demo_web9")).isEqualTo("demo_web9xyz");
         assertThatThrownBy(() -> found("demo_we")).hasMessageContaining("several tasks begin with demo_we");

@@ -8,7 +8,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Task;
 import io.stackctl.node.control.loop.ControlLoop;
@@ -165,7 +164,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                 .filter(it -> it.id().value().equals(id))
                 .findFirst()
                 .orElseThrow(() -> Replies.notFound("no such task: " + id));
-        if (task.node().isEmpty() || task.phase() != Phase.RUNNING) {
+        if (task.node().isEmpty() || !task.phase().started()) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("task " + id + " does not run")
                     .asException();

@@ -4,7 +4,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.control.session.AgentService;
@@ -243,10 +242,7 @@ final class LogReading implements AutoCloseable {
     }
 
     private static boolean runs(ClusterState state, TaskKey key) {
-        return state.tasks()
-                .get(key)
-                .filter(task -> task.status().phase() == Phase.RUNNING)
-                .isPresent();
+        return state.tasks().get(key).filter(task -> task.phase().started()).isPresent();
     }
 
     private void drop(ClusterState state, Asked one) {
