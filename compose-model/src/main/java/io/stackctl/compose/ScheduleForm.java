@@ -1,8 +1,5 @@
 package io.stackctl.compose;
 
-import com.cronutils.model.CronType;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.parser.CronParser;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Schedule;
@@ -10,6 +7,7 @@ import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.diagnostic.Suggestion;
+import io.stackctl.spec.CronExpression;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.time.ZoneId;
@@ -86,7 +84,7 @@ final class ScheduleForm {
                 .ifPresent(why -> report(
                         schedule.cron().span(),
                         Code.INVALID_VALUE,
-                        "`" + schedule.cron().value() + "` is no cron expression",
+                        "`" + schedule.cron().value() + "` is not a valid cron schedule",
                         why));
         schedule.timezone()
                 .filter(zone -> !ZoneId.getAvailableZoneIds().contains(zone.value()))
@@ -115,10 +113,10 @@ final class ScheduleForm {
     /** Why a text is no cron expression; empty when it is one. */
     private static Optional<String> problem(String cron) {
         try {
-            new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX)).parse(cron);
+            var _ = CronExpression.parse(cron);
             return Optional.empty();
         } catch (IllegalArgumentException wrong) {
-            return Optional.of("minute, hour, day, month and day of the week, such as `0 3 * * *`");
+            return Optional.of(String.valueOf(wrong.getMessage()));
         }
     }
 

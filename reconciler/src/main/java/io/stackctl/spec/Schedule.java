@@ -3,7 +3,7 @@ package io.stackctl.spec;
 /**
  * When a service runs its command by the clock.
  *
- * @param cron five fields, as in a crontab; their meaning is not this module's to know
+ * @param cron see {@link CronExpression}
  * @param zone in which they count, such as {@code Europe/Berlin}
  * @param keep how many runs that ended are kept, with their output
  */

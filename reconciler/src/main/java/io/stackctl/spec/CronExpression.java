@@ -1,0 +1,136 @@
+package io.stackctl.spec;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.Month;
+import java.time.ZoneId;
+import java.time.zone.ZoneRules;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A schedule in crontab syntax, with cron's rules for daylight saving time. The CLI and the managers share this parser. */
+public final class CronExpression {
+    private static final int FIELDS = 5;
+
+    /** The longest wait is for 29 February across a century that is not a leap year: eight years. */
+    private static final int SEARCHED_DAYS = 9 * 366;
+
+    private final long minutes;
+    private final long hours;
+    private final long daysOfMonth;
+    private final long months;
+    private final long daysOfWeek;
+
+    /** Both day fields are restricted; a date then matches if either of them does. */
+    private final boolean eitherDay;
+
+    /** Neither minute nor hour starts with an asterisk. A clock change neither skips nor repeats such a job. */
+    private final boolean fixedTime;
+
+    private CronExpression(List<String> fields) {
+        minutes = CronField.MINUTE.parse(fields.get(0));
+        hours = CronField.HOUR.parse(fields.get(1));
+        daysOfMonth = CronField.DAY_OF_MONTH.parse(fields.get(2));
+        months = CronField.MONTH.parse(fields.get(3));
+        daysOfWeek = CronField.DAY_OF_WEEK.parse(fields.get(4));
+        eitherDay = restricts(fields.get(2)) && restricts(fields.get(4));
+        fixedTime = !fields.get(0).startsWith("*") && !fields.get(1).startsWith("*");
+    }
+
+    /**
+     * Parses five fields, or a macro such as {@code @daily}.
+     *
+     * @throws IllegalArgumentException if the text is invalid or no date ever matches; the message names the field
+     */
+    public static CronExpression parse(String text) {
+        var fields = List.of(expandMacro(text.strip()).split("\\s+", -1));
+        if (fields.size() != FIELDS) {
+            throw new IllegalArgumentException(
+                    "expected 5 fields (minute, hour, day of month, month, day of week), found " + fields.size()
+                            + ": write `0 3 * * *`");
+        }
+        var expression = new CronExpression(fields);
+        if (!expression.hasDate()) {
+            throw new IllegalArgumentException("it would never run: the day of month field has `" + fields.get(2)
+                    + "`, and month `" + fields.get(3) + "` has no such day");
+        }
+        return expression;
+    }
+
+    private static String expandMacro(String text) {
+        if (!text.startsWith("@")) {
+            return text;
+        }
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "@yearly", "@annually" -> "0 0 1 1 *";
+            case "@monthly" -> "0 0 1 * *";
+            case "@weekly" -> "0 0 * * 0";
+            case "@daily", "@midnight" -> "0 0 * * *";
+            case "@hourly" -> "0 * * * *";
+            case "@reboot" ->
+                throw new IllegalArgumentException(
+                        "a cluster has no boot time: a job without a schedule runs once when it is deployed");
+            default ->
+                throw new IllegalArgumentException("use @hourly, @daily, @weekly, @monthly, @yearly, or five fields");
+        };
+    }
+
+    private static boolean restricts(String field) {
+        return !field.equals("*") && !field.equals("*/1");
+    }
+
+    private boolean hasDate() {
+        int earliest = Long.numberOfTrailingZeros(daysOfMonth);
+        return eitherDay
+                || Stream.of(Month.values())
+                        .anyMatch(month -> has(months, month.getValue()) && earliest <= month.maxLength());
+    }
+
+    /** The first run strictly after the given time. */
+    public Optional<Instant> next(Instant after, ZoneId zone) {
+        // A run that a clock change postponed can belong to the day before.
+        var start = LocalDate.ofInstant(after, zone).minusDays(1);
+        for (int day = 0; day < SEARCHED_DAYS; day++) {
+            var date = start.plusDays(day);
+            if (matches(date)) {
+                var next = runs(date, zone.getRules()).filter(after::isBefore).min(Comparator.naturalOrder());
+                if (next.isPresent()) {
+                    return next;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean matches(LocalDate date) {
+        boolean dayOfMonth = has(daysOfMonth, date.getDayOfMonth());
+        boolean dayOfWeek = has(daysOfWeek, date.getDayOfWeek().getValue() % 7);
+        return has(months, date.getMonthValue()) && (eitherDay ? dayOfMonth || dayOfWeek : dayOfMonth && dayOfWeek);
+    }
+
+    private Stream<Instant> runs(LocalDate date, ZoneRules rules) {
+        return IntStream.range(0, 24 * 60)
+                .filter(minute -> has(hours, minute / 60) && has(minutes, minute % 60))
+                .mapToObj(minute -> date.atTime(minute / 60, minute % 60))
+                .flatMap(time -> instants(time, rules));
+    }
+
+    /** A local time has no offset when the clock skips it, and two when the clock repeats it. */
+    private Stream<Instant> instants(LocalDateTime time, ZoneRules rules) {
+        var offsets = rules.getValidOffsets(time);
+        if (!fixedTime) {
+            return offsets.stream().map(time::toInstant);
+        }
+        return Stream.of(
+                offsets.isEmpty() ? rules.getTransition(time).getInstant() : time.toInstant(offsets.getFirst()));
+    }
+
+    private static boolean has(long values, int value) {
+        return (values >>> value & 1) != 0;
+    }
+}
