@@ -2,6 +2,7 @@ package io.stackctl.compose;
 
 import io.stackctl.yaml.ScalarValue;
 import io.stackctl.yaml.Yaml;
+import io.stackctl.yaml.YamlOutput;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
@@ -45,8 +46,7 @@ public final class ConfigPrinter {
     }
 
     private static String print(Yaml.Mapping file, boolean doublesDollars) {
-        StringWriter text = new StringWriter();
-        YAMLFactory factory = YAMLFactory.builder()
+        var style = YAMLFactory.builder()
                 .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER, YAMLWriteFeature.SPLIT_LINES)
                 .enable(
                         YAMLWriteFeature.MINIMIZE_QUOTES,
@@ -55,12 +55,14 @@ public final class ConfigPrinter {
                 .stringQuotingChecker(new GoQuoting())
                 .streamWriteConstraints(StreamWriteConstraints.builder()
                         .maxNestingDepth(Integer.MAX_VALUE)
-                        .build())
-                .build();
-        try (JsonGenerator out = factory.createGenerator(ObjectWriteContext.empty(), text)) {
-            new ConfigPrinter(out, doublesDollars).write(file);
-        }
-        return text.toString();
+                        .build());
+        return YamlOutput.write(style, factory -> {
+            StringWriter text = new StringWriter();
+            try (JsonGenerator out = factory.createGenerator(ObjectWriteContext.empty(), text)) {
+                new ConfigPrinter(out, doublesDollars).write(file);
+            }
+            return text.toString();
+        });
     }
 
     /** A collection that is being written; a stack of them instead of recursion, because extensions may be deep. */

@@ -9,17 +9,21 @@ import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.yaml.YamlOutput;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
+import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 
@@ -58,8 +62,22 @@ public final class StackExport {
     private Exported export() {
         root.put("version", VERSION);
         var services = root.putObject("services");
+        var awaited = stack.services().stream()
+                .flatMap(service -> service.dependencies().stream())
+                .flatMap(dependencies -> dependencies.on().entrySet().stream())
+                .filter(dependency -> dependency.getValue() == ServiceSpec.Dependencies.Condition.COMPLETED)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         for (var service : stack.services()) {
-            services.set(names.of(service.name()), ServiceExport.of(service, names, warnings));
+            var name = names.of(service.name());
+            var body = ServiceExport.of(service, names, warnings);
+            if (awaited.contains(name)
+                    && !service.mode().job()
+                    && service.restart().equals(Defaults.RESTART)) {
+                // Left out, the condition of an awaited service would read as on-failure.
+                body.withObjectProperty("deploy").putObject("restart_policy").put("condition", "any");
+            }
+            services.set(name, body);
         }
         networks();
         volumes();
@@ -71,11 +89,12 @@ public final class StackExport {
         stack.configs().forEach(config -> configs.put(config.name(), config.version()));
         stack.externalConfigs().forEach(name -> configs.put(name, Optional.empty()));
         contents("configs", configs);
-        var yaml = YAMLMapper.builder()
+        var style = YAMLFactory.builder()
                 .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER, YAMLWriteFeature.SPLIT_LINES)
-                .enable(YAMLWriteFeature.INDENT_ARRAYS_WITH_INDICATOR)
-                .build();
-        return new Exported(yaml.writeValueAsString(escaped(root)), warnings);
+                .enable(YAMLWriteFeature.INDENT_ARRAYS_WITH_INDICATOR);
+        var document = escaped(root);
+        return new Exported(
+                YamlOutput.write(style, factory -> new YAMLMapper(factory).writeValueAsString(document)), warnings);
     }
 
     private void networks() {

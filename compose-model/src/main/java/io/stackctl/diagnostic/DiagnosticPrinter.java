@@ -87,7 +87,7 @@ public final class DiagnosticPrinter {
 
     /** {@code file:line:column: error[code]: message}, for tools that want one line. */
     public String printLine(Diagnostic diagnostic) {
-        String place = diagnostic.span().map(span -> span + ": ").orElse("");
+        String place = diagnostic.span().map(span -> Snippet.clean(span + ": ")).orElse("");
         String label = diagnostic.label().map(text -> " (" + text + ")").orElse("");
         return place + diagnostic.code().severity().word() + "["
                 + diagnostic.code().slug() + "]: " + Snippet.clean(diagnostic.message() + label);
@@ -96,7 +96,10 @@ public final class DiagnosticPrinter {
     private void snippet(StringBuilder out, Diagnostic diagnostic, Span span, Optional<String> label, int gutter) {
         Source source = span.source();
         String blank = " ".repeat(gutter - 1);
-        out.append(blank).append(palette.gutter("--> ")).append(span).append('\n');
+        out.append(blank)
+                .append(palette.gutter("--> "))
+                .append(Snippet.clean(span.toString()))
+                .append('\n');
         out.append(bar(gutter)).append('\n');
         if (span.line() > 1 && !source.line(span.line() - 1).isBlank()) {
             line(out, gutter, span.line() - 1, Snippet.of(source.line(span.line() - 1), span.column()));
@@ -105,7 +108,9 @@ public final class DiagnosticPrinter {
         line(out, gutter, span.line(), snippet);
         String marks = "^".repeat(snippet.width(span));
         String under = " ".repeat(snippet.offset(span.column()))
-                + paint(diagnostic, marks + label.map(text -> " " + text).orElse(""));
+                + paint(
+                        diagnostic,
+                        marks + label.map(text -> " " + Snippet.clean(text)).orElse(""));
         out.append(bar(gutter)).append(' ').append(under).append('\n');
     }
 

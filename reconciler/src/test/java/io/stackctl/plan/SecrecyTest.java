@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecrecyTest {
@@ -21,6 +22,55 @@ class SecrecyTest {
             })
     void othersAreShown(String value) {
         assertThat(Secrecy.hides("URL", value)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "REDISCLI_AUTH",
+                "NEO4J_AUTH",
+                "DBPASS",
+                "DB_PW",
+                "ROOTPW",
+                "SLACK_WEBHOOK_URL",
+                "APP_KEYS",
+                "RABBITMQ_ERLANG_COOKIE",
+                "traefik.http.middlewares.a.basicauth.users"
+            })
+    void namesOfPasswordsAreRecognized(String name) {
+        assertThat(Secrecy.hides(name, "hunter2")).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "redis-server --requirepass x",
+                "CMD mysqladmin ping --password x",
+                "mysqladmin ping -pX",
+                "redis-cli -a x ping",
+                "{\"user\":\"app\",\"password\":\"x\"}",
+                "app:x@tcp(db:3306)/app",
+                "https://hooks.example/services/T0/B0/x",
+                "curl -H \"Authorization: Basic x\"",
+                "curl -u app:x localhost",
+                "admin:$apr1$a$b",
+                "https://a.example/?api_key=x"
+            })
+    void embeddedPasswordsAreRecognized(String value) {
+        assertThat(Secrecy.hides("command", value)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "image, keycloak:26@sha256:0123",
+        "AUTHOR, ann",
+        "KEYCLOAK_URL, http://sso:8080",
+        "networks demo_auth, aliases web",
+        "command, nginx -g daemon off",
+        "LOG_LEVEL, debug"
+    })
+    void ordinaryFieldsAreShown(String name, String value) {
+        assertThat(Secrecy.hides(name, value)).isFalse();
     }
 
     @Test

@@ -2,8 +2,10 @@ package io.stackctl.cli;
 
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Help;
+import io.stackctl.cli.command.TemplateOutput;
 import io.stackctl.wire.Build;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -75,7 +77,8 @@ final class Stackctl implements Callable<Integer> {
     }
 
     /** Runs one command line; what it throws is told in one place. */
-    static int run(CommandContext context, String... arguments) {
+    static int run(CommandContext original, String... arguments) {
+        var context = TemplateOutput.adjust(original, List.of(arguments));
         var forms = System.getProperty(PlainLine.PROPERTY);
         try {
             var plain = forms == null
@@ -101,7 +104,11 @@ final class Stackctl implements Callable<Integer> {
     /** Returns the exit code. */
     private static int tell(CommandContext context, Exception failure) {
         var report = ErrorReport.of(failure);
-        context.tell(report.text());
+        if (failure instanceof CommandException command && command.coloured()) {
+            context.tellInColour(report.text());
+        } else {
+            context.tell(report.text());
+        }
         if (failure instanceof ClusterException) {
             context.workflow()
                     .ifPresent(commands -> commands.annotate("error", Optional.empty(), "stackctl", report.text()));

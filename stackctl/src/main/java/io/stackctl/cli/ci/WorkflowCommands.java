@@ -1,6 +1,8 @@
 package io.stackctl.cli.ci;
 
+import io.stackctl.template.TerminalText;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,11 +35,11 @@ public final class WorkflowCommands {
     }
 
     public void group(String title) {
-        out.println("::group::" + data(title));
+        write("::group::" + data(title));
     }
 
     public void endGroup() {
-        out.println("::endgroup::");
+        write("::endgroup::");
     }
 
     /** An annotation. {@code level}: {@code error} or {@code warning}. */
@@ -45,15 +47,20 @@ public final class WorkflowCommands {
         var at = place.map(found -> "file=" + property(file(found.file())) + ",line=" + found.line() + ",col="
                         + found.column() + ",")
                 .orElse("");
-        out.println("::" + level + " " + at + "title=" + property(title) + "::" + data(message));
+        write("::" + level + " " + at + "title=" + property(title) + "::" + data(message));
     }
 
     /** Lines that are shown as they are, whatever they hold. */
     public void verbatim(List<String> lines) {
         var token = tokens.get();
-        out.println("::stop-commands::" + token);
-        lines.forEach(out::println);
-        out.println("::" + token + "::");
+        write("::stop-commands::" + token);
+        lines.forEach(this::write);
+        write("::" + token + "::");
+    }
+
+    /** As bytes, because the stream escapes runner commands in text. */
+    private void write(String line) {
+        out.writeBytes((TerminalText.escapeControls(line) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** As the runner knows it: from the root of the work tree. */

@@ -4,6 +4,8 @@ import io.stackctl.cli.ci.WorkflowCommands;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.HostAddress;
+import io.stackctl.template.TerminalText;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +69,12 @@ public record CommandContext(
 
     public void printLine(String line) {
         terminal.out().println(line);
+    }
+
+    /** Like {@link #tell}, for text that may contain the CLI's own colour sequences. */
+    public void tellInColour(String text) {
+        terminal.out().flush();
+        terminal.err().writeBytes((TerminalText.escapeKeepingColours(text) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** A warning or a word on progress. */

@@ -9,9 +9,25 @@ public final class CommandException extends Exception {
 
     private final ExitCode code;
 
+    private final boolean coloured;
+
     CommandException(ExitCode code, String message) {
+        this(code, message, false);
+    }
+
+    private CommandException(ExitCode code, String message, boolean coloured) {
         super(message);
         this.code = code;
+        this.coloured = coloured;
+    }
+
+    /** An error whose message may contain the CLI's own colour sequences. */
+    public static CommandException colouredError(String message) {
+        return new CommandException(ExitCode.ERROR, message, true);
+    }
+
+    public boolean coloured() {
+        return coloured;
     }
 
     public static CommandException error(String message) {

@@ -1,5 +1,6 @@
 package io.stackctl.cli.command;
 
+import io.stackctl.template.TerminalText;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Where a command reads and writes. stdout is data, stderr is progress and warnings.
@@ -19,6 +21,20 @@ import java.util.Optional;
  */
 public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean outIsTerminal, boolean errIsTerminal) {
     private static final int BUFFER = 16 << 10;
+
+    public Terminal {
+        out = escaping(out);
+        err = escaping(err);
+    }
+
+    private static PrintStream escaping(PrintStream stream) {
+        return stream instanceof EscapingPrintStream ? stream : new EscapingPrintStream(stream, TerminalText::escape);
+    }
+
+    /** The same streams, with another rule for the text on stdout. */
+    Terminal withOutEscape(UnaryOperator<String> escape) {
+        return new Terminal(new EscapingPrintStream(out, escape), err, in, outIsTerminal, errIsTerminal);
+    }
 
     /** The three streams of this process. stdout is buffered: call {@link #flush} before the end. */
     static Terminal ofProcess() {

@@ -111,10 +111,10 @@ final class ComposeInput {
                 new DiagnosticPrinter(context.colour() ? Palette.ANSI : Palette.PLAIN).print(found.withoutNotes());
         notes.addAll(found.notes());
         if (result.isEmpty() || found.hasErrors()) {
-            throw CommandException.error(text.stripTrailing());
+            throw CommandException.colouredError(text.stripTrailing());
         }
         if (!text.isEmpty()) {
-            context.tell(text.stripTrailing());
+            context.tellInColour(text.stripTrailing());
         }
         return result.get();
     }

@@ -62,7 +62,7 @@ public final class ValidateCommand implements Callable<Integer> {
             case "text" -> {
                 if (!found.all().isEmpty()) {
                     var printer = new DiagnosticPrinter(context.colour() ? Palette.ANSI : Palette.PLAIN);
-                    context.tell(printer.print(found).stripTrailing());
+                    context.tellInColour(printer.print(found).stripTrailing());
                 }
             }
             case "lines" -> {

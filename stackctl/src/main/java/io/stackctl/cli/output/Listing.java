@@ -2,6 +2,7 @@ package io.stackctl.cli.output;
 
 import io.stackctl.template.GoTemplate;
 import io.stackctl.template.Json;
+import io.stackctl.template.TerminalText;
 import io.stackctl.template.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +31,12 @@ public final class Listing {
             case Output.Table(var template) ->
                 quiet && template.isEmpty() ? lines(layout.quiet(), rows) : table(template, rows);
             case Output.Template(var text) -> lines(text, rows);
-            case Output.Raw _ -> quiet ? lines(rawQuiet(), rows) : lines(layout.raw(), rows);
+            case Output.Raw _ ->
+                quiet
+                        ? lines(rawQuiet(), rows)
+                        : lines(
+                                layout.raw(),
+                                rows.stream().map(Listing::singleLines).toList());
             case Output.JsonLines _ -> lines("{{json .}}", rows);
             case Output.Json _ -> Json.indented(items(rows)) + "\n";
             case Output.Yaml _ -> Yaml.write(items(rows));
@@ -56,8 +62,23 @@ public final class Listing {
                 ? new LinkedHashMap<String, Value>()
                 : rows.getFirst().fields();
         text.append(parsed.applyToHeaders(layout.headerRow(first))).append('\n');
-        rows.forEach(row -> text.append(parsed.apply(row)).append('\n'));
+        rows.forEach(row -> text.append(parsed.apply(singleLines(row))).append('\n'));
         return TabAligner.align(text.toString());
+    }
+
+    /** A line break or tab in a value must not start a row or a column. */
+    private static Value.Struct singleLines(Value.Struct row) {
+        var fields = new LinkedHashMap<>(row.fields());
+        fields.replaceAll((_, value) -> singleLine(value));
+        return new Value.Struct(fields, row.shape());
+    }
+
+    private static Value singleLine(Value value) {
+        return switch (value) {
+            case Value.Text(var text) -> Value.of(TerminalText.singleLine(text));
+            case Value.Method(var call) -> new Value.Method(argument -> singleLine(call.apply(argument)));
+            default -> value;
+        };
     }
 
     private static String lines(String template, List<Value.Struct> rows) {

@@ -1,6 +1,7 @@
 package io.stackctl.cli.output;
 
 import io.stackctl.template.Value;
+import io.stackctl.yaml.YamlOutput;
 import java.io.StringWriter;
 import java.util.Map;
 import tools.jackson.core.JsonGenerator;
@@ -10,20 +11,23 @@ import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 
 /** Writes values as YAML. */
 public final class Yaml {
-    private static final YAMLFactory FACTORY = YAMLFactory.builder()
-            .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
-            .disable(YAMLWriteFeature.SPLIT_LINES)
-            .enable(YAMLWriteFeature.MINIMIZE_QUOTES)
-            .enable(YAMLWriteFeature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
-            .enable(YAMLWriteFeature.LITERAL_BLOCK_STYLE)
-            .build();
 
     private Yaml() {}
 
     /** One document; ends with a line break. */
     public static String write(Value value) {
+        var style = YAMLFactory.builder()
+                .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
+                .disable(YAMLWriteFeature.SPLIT_LINES)
+                .enable(YAMLWriteFeature.MINIMIZE_QUOTES)
+                .enable(YAMLWriteFeature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
+                .enable(YAMLWriteFeature.LITERAL_BLOCK_STYLE);
+        return YamlOutput.write(style, factory -> write(factory, value));
+    }
+
+    private static String write(YAMLFactory factory, Value value) {
         var out = new StringWriter();
-        try (var generator = FACTORY.createGenerator(ObjectWriteContext.empty(), out)) {
+        try (var generator = factory.createGenerator(ObjectWriteContext.empty(), out)) {
             write(generator, value);
         }
         String text = out.toString();

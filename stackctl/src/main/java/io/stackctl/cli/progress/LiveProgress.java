@@ -1,6 +1,8 @@
 package io.stackctl.cli.progress;
 
+import io.stackctl.template.TerminalText;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +45,7 @@ final class LiveProgress implements ProgressPrinter {
 
     @Override
     public void failed(ProgressEvent failure, List<String> log, Instant now) {
-        err.print(erase());
+        control(erase());
         err.println(failure.subject(whole) + "  " + failure.text());
         log.forEach(err::println);
         draw(Optional.empty());
@@ -62,14 +64,19 @@ final class LiveProgress implements ProgressPrinter {
         int columns = width.getAsInt();
         var lines = new ArrayList<String>();
         for (String line : all.subList(0, Math.min(all.size(), Limits.LIVE_LINES))) {
-            lines.add(painted(cut(line, columns)));
+            lines.add(painted(cut(TerminalText.singleLine(line), columns)));
         }
         if (all.size() > Limits.LIVE_LINES) {
             lines.add("   and " + (all.size() - Limits.LIVE_LINES) + " more services");
         }
-        err.print(erase() + String.join("\n", lines) + "\n");
+        control(erase() + String.join("\n", lines) + "\n");
         err.flush();
         drawn = lines.size();
+    }
+
+    /** As bytes, because the stream escapes control sequences in text. */
+    private void control(String text) {
+        err.writeBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private String erase() {

@@ -1,5 +1,6 @@
 package io.stackctl.cli.service;
 
+import io.stackctl.cli.ci.WorkflowCommands;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
@@ -9,6 +10,8 @@ import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.diagnostic.Suggestion;
+import io.stackctl.template.TerminalText;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -161,7 +164,7 @@ public final class LogsCommand implements Callable<Integer> {
         } else if (timestamps) {
             stream.print(line.at() + " ");
         }
-        byte[] text = line.text().toArray();
+        byte[] text = escaped(line.text().toArray());
         stream.write(text, 0, text.length);
         if (text.length == 0 || text[text.length - 1] != '\n') {
             stream.print('\n');
@@ -169,6 +172,18 @@ public final class LogsCommand implements Callable<Integer> {
         if (follow) {
             stream.flush();
         }
+    }
+
+    /** A line that needs no escape keeps its bytes, whatever their encoding. */
+    private byte[] escaped(byte[] bytes) {
+        if (raw && !WorkflowCommands.wanted(context.environment())) {
+            return bytes;
+        }
+        var text = new String(bytes, StandardCharsets.UTF_8);
+        // A container with a terminal ends its lines with CR LF.
+        var line = text.endsWith("\n") ? text : text + "\n";
+        var safe = raw ? TerminalText.escapeCommands(line) : TerminalText.escapeKeepingColours(line);
+        return safe.equals(line) ? bytes : safe.getBytes(StandardCharsets.UTF_8);
     }
 
     private Optional<Long> lines() throws CommandException {

@@ -51,6 +51,11 @@ public final class DiffCommand implements Callable<Integer> {
             description = "Look of the plan (default: text)")
     private Look look = Look.TEXT;
 
+    @Option(
+            names = "--show-values",
+            description = "With -o markdown, also show environment values, commands, health checks and labels")
+    private boolean showValues;
+
     public DiffCommand(CommandContext context) {
         this.context = context;
     }
@@ -71,7 +76,7 @@ public final class DiffCommand implements Callable<Integer> {
             context.print(
                     switch (look) {
                         case TEXT -> PlanPrinter.text(preview, input.nowHonoured());
-                        case MARKDOWN -> PlanPrinter.markdown(preview, input.nowHonoured());
+                        case MARKDOWN -> PlanPrinter.markdown(preview, input.nowHonoured(), showValues);
                         case JSON -> PlanJson.of(preview, input.nowHonoured());
                     });
             return (exitCode && plan.to() != plan.from() ? ExitCode.CHANGES : ExitCode.SUCCESS).number();

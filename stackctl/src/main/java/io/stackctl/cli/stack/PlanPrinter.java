@@ -1,6 +1,7 @@
 package io.stackctl.cli.stack;
 
 import io.stackctl.cli.client.Responses.Preview;
+import io.stackctl.cli.output.Markdown;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
@@ -8,9 +9,11 @@ import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.Subject;
 import io.stackctl.spec.Rollout;
+import io.stackctl.template.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +27,10 @@ public final class PlanPrinter {
     private final List<String> notes;
     private final List<String> lines = new ArrayList<>();
 
-    private PlanPrinter(Preview preview, List<String> notes) {
+    private final UnaryOperator<FieldChange> redaction;
+
+    private PlanPrinter(Preview preview, List<String> notes, UnaryOperator<FieldChange> redaction) {
+        this.redaction = redaction;
         this.plan = preview.plan();
         this.unchecked = preview.unchecked();
         this.notes = Stream.concat(preview.warnings().stream().map("! "::concat), notes.stream())
@@ -33,17 +39,17 @@ public final class PlanPrinter {
 
     /** {@code notes}: lines of the files' own, which stand with the other warnings. */
     public static String text(Preview preview, List<String> notes) {
-        return String.join("\n", new PlanPrinter(preview, notes).print()) + "\n";
+        return new PlanPrinter(preview, notes, UnaryOperator.identity())
+                .print().stream().map(TerminalText::singleLine).collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** For a comment on a change request: lines that come and go have their colours. */
-    static String markdown(Preview preview, List<String> notes) {
-        return "### " + preview.plan().stack() + "\n\n```diff\n"
-                + new PlanPrinter(preview, notes)
-                        .print().stream()
-                                .map(line -> line.startsWith("~") ? "!" + line.substring(1) : line)
-                                .collect(Collectors.joining("\n"))
-                + "\n```\n";
+    /** For a comment on a pull request. Without {@code showValues}, it shows that a free-text field changed but not its content. */
+    static String markdown(Preview preview, List<String> notes, boolean showValues) {
+        var lines = new PlanPrinter(preview, notes, showValues ? UnaryOperator.identity() : FreeTextFields::hide)
+                .print().stream()
+                        .map(line -> line.startsWith("~") ? "!" + line.substring(1) : line)
+                        .toList();
+        return "### " + preview.plan().stack() + "\n\n" + Markdown.codeBlock("diff", lines);
     }
 
     private List<String> print() {
@@ -108,7 +114,7 @@ public final class PlanPrinter {
     }
 
     private void field(FieldChange field) {
-        lines.add("    " + line(field));
+        lines.add("    " + line(redaction.apply(field)));
     }
 
     /** A field with its value before and after. */
@@ -121,7 +127,7 @@ public final class PlanPrinter {
                         ? "(value changed, hidden)"
                         : field.before().orElse("") + " -> " + field.after().orElse("");
         };
-        return padded(field.path(), FIELD_WIDTH) + " " + values;
+        return TerminalText.singleLine(padded(field.path(), FIELD_WIDTH) + " " + values);
     }
 
     static String effect(Effect effect) {
@@ -145,6 +151,7 @@ public final class PlanPrinter {
         for (var drift : plan.drift()) {
             lines.add("! drift: " + drift.service() + " "
                     + drift.field()
+                            .map(redaction)
                             .map(this::drift)
                             .orElse("was removed by itself, revision " + plan.from() + " has it"));
         }

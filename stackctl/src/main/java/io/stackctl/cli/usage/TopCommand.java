@@ -10,8 +10,8 @@ import io.stackctl.cli.command.FormatOptions;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +92,10 @@ public final class TopCommand implements Callable<Integer> {
             while (true) {
                 var hostnames = hostnames(client);
                 var text = listing.print(UsageRows.of(services, by, samples, hostnames));
-                context.print(live ? HOME + text : text);
+                if (live) {
+                    context.terminal().out().writeBytes(HOME.getBytes(StandardCharsets.UTF_8));
+                }
+                context.print(text);
                 context.terminal().flush();
                 samples.silent()
                         .forEach((node, why) -> context.tell(hostnames.getOrDefault(node, node.value()) + ": " + why));
@@ -130,7 +133,7 @@ public final class TopCommand implements Callable<Integer> {
         var nodes = new TreeSet<NodeId>();
         services.stream()
                 .flatMap(service -> service.tasks().stream())
-                .filter(task -> task.phase() == Phase.RUNNING)
+                .filter(task -> task.phase().started())
                 .map(Task::node)
                 .forEach(node -> node.ifPresent(nodes::add));
         return nodes;
