@@ -83,6 +83,12 @@ public final class StackConverter {
                 networks.external(),
                 external(file.secrets()),
                 external(file.configs()));
+        if (reading == Reading.OURS) {
+            LimitCheck.check(stack, file, diagnostics);
+        }
+        if (diagnostics.hasErrors()) {
+            return new Converted(Optional.empty(), List.of(), List.of(), diagnostics.toDiagnostics());
+        }
         return new Converted(Optional.of(stack), secrets, configs, diagnostics.toDiagnostics());
     }
 

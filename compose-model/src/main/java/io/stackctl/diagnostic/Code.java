@@ -75,7 +75,11 @@ public enum Code {
     DOT_ENV_READ(Severity.WARNING),
     KEPT_QUOTES(Severity.WARNING),
     OTHER_STACK_NAME(Severity.WARNING),
-    NOW_HONOURED(Severity.NOTE);
+    NOW_HONOURED(Severity.NOTE),
+    LIMIT_EXCEEDED(Severity.ERROR),
+    ENV_FILE_DIFFERENCE(Severity.WARNING),
+    EMPTY_VALUE_FILLED(Severity.WARNING),
+    AWAITED_SERVICE_RESTARTS(Severity.WARNING);
 
     private final Severity severity;
     private final String slug;

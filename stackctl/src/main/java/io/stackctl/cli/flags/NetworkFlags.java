@@ -6,12 +6,18 @@ import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.PortSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Networks, published ports and the name that leads to the tasks. */
 final class NetworkFlags {
     private NetworkFlags() {}
+
+    private static String target(PortSpec port) {
+        return port.target() + "/" + port.protocol().text();
+    }
 
     static List<Flag> common() {
         return List.of(
@@ -49,18 +55,14 @@ final class NetworkFlags {
                         "PORT",
                         "published ports",
                         (draft, value) -> {
-                            for (var port : PortFlag.parse(value)) {
-                                if (!draft.ports.contains(port)) {
-                                    draft.ports.add(port);
-                                }
-                            }
+                            draft.ports.addAll(PortFlag.parse(value));
                         },
                         "TARGET[/PROTOCOL]",
                         (draft, value) -> {
-                            for (var gone : PortFlag.parse(value)) {
-                                draft.ports.removeIf(
-                                        port -> port.target() == gone.target() && port.protocol() == gone.protocol());
-                            }
+                            var gone = PortFlag.parse(value).stream()
+                                    .map(NetworkFlags::target)
+                                    .collect(Collectors.toSet());
+                            draft.ports.removeIf(port -> gone.contains(target(port)));
                         }));
     }
 

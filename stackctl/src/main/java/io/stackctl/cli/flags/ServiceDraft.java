@@ -11,8 +11,10 @@ import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A service that is being edited, flag by flag. Lives for one command. */
@@ -44,7 +46,7 @@ final class ServiceDraft {
     final List<String> preferences;
     int maxReplicasPerNode;
     final TreeMap<String, NetworkAttachment> networks = new TreeMap<>();
-    final List<PortSpec> ports;
+    final Set<PortSpec> ports;
     EndpointMode endpointMode;
     long forceUpdate;
     private final ServiceSpec before;
@@ -73,7 +75,7 @@ final class ServiceDraft {
         preferences = new ArrayList<>(spec.placement().preferences());
         maxReplicasPerNode = spec.placement().maxReplicasPerNode();
         spec.networks().forEach(network -> networks.put(network.network(), network));
-        ports = new ArrayList<>(spec.ports());
+        ports = new LinkedHashSet<>(spec.ports());
         endpointMode = spec.endpointMode();
         forceUpdate = spec.forceUpdate();
     }
@@ -84,7 +86,7 @@ final class ServiceDraft {
     }
 
     ServiceSpec spec() throws FlagException {
-        ports.sort(PORTS);
+
         return new ServiceSpec(
                 before.name(),
                 labels,
@@ -103,7 +105,7 @@ final class ServiceDraft {
                         before.placement().platforms(),
                         before.placement().imagePlatforms()),
                 List.copyOf(networks.values()),
-                ports,
+                ports.stream().sorted(PORTS).toList(),
                 endpointMode,
                 before.pace(),
                 before.dependencies(),

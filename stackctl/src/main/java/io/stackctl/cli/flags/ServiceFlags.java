@@ -80,6 +80,7 @@ public final class ServiceFlags {
         if (rollout && edited.mode().job()) {
             throw new FlagException("update and rollback configuration is not supported for jobs");
         }
+        SpecCheck.limits(edited, spec);
         SpecCheck.check(edited);
         return edited;
     }

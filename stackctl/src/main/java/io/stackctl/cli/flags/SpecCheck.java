@@ -5,7 +5,9 @@ import io.stackctl.spec.FileReference;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SpecLimits;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -18,6 +20,13 @@ final class SpecCheck {
         lease(spec);
         files("secret", spec.container().secrets());
         files("config", spec.container().configs());
+    }
+
+    static void limits(ServiceSpec edited, ServiceSpec before) throws FlagException {
+        var violations = SpecLimits.check(edited, Optional.of(before));
+        if (!violations.isEmpty()) {
+            throw new FlagException(violations.getFirst().message());
+        }
     }
 
     private static void ports(ServiceSpec spec) throws FlagException {

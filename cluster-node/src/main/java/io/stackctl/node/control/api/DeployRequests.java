@@ -45,6 +45,7 @@ final class DeployRequests {
         var vault = new ContentVault(state.settings().contentKey().orElseThrow());
         var logins = RequestLogins.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
         var stack = SpecCodec.fromMessage(message.getStack());
+        RequestLimits.check(stack, state);
         var resolved = digests.resolved(stack, message.getResolveImage(), state, logins);
         return new Read(new DeployRequests(vault, logins).request(message, resolved.spec()), resolved.unchecked());
     }

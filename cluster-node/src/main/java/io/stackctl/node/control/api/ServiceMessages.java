@@ -71,6 +71,7 @@ final class ServiceMessages {
             RequestLogins logins)
             throws DecodeException {
         var sent = SpecCodec.fromMessage(message);
+        RequestLimits.check(List.of(sent), state);
         // Managers learn it with the image, which may be another one now.
         var spec = sent.withPlacement(sent.placement().withImagePlatforms(List.of()));
         return conduct.getResolveImage()

@@ -1,0 +1,92 @@
+package io.stackctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stackctl.node.agent.ProcessCluster;
+import io.stackctl.node.engineapi.calls.ControlChanges;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.NewService;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Counts above their limits are refused by the manager, whichever API sends them, and nothing is stored. */
+class RequestLimitsTest {
+    @TempDir
+    private Path folder = Path.of("");
+
+    private ProcessCluster cluster;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new ProcessCluster(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    private ProcessRun run(String line) {
+        return ProcessRun.of(cluster, line.split(" "));
+    }
+
+    @Test
+    void scalingBeyondTheLimitIsRefused() {
+        assertThat(run("service create -d --no-resolve-image --name web --replicas 0 app:1")
+                        .code())
+                .isZero();
+
+        var run = run("service scale -d web=900000000");
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("service web has too many replicas: the limit is 50000");
+        assertThat(cluster.state().tasks().values()).isEmpty();
+    }
+
+    @Test
+    void theEngineApiRefusesWithStatus400() {
+        var channel = cluster.channel();
+        try {
+            var job = NewService.of("many", "app:1").withMode(new Mode.ReplicatedJob(1, 2_000_000_000));
+
+            assertThatThrownBy(() -> new ControlChanges(channel).createService(job, Optional.empty(), Optional.empty()))
+                    .hasMessageContainingAll("InvalidArgument", "too many replicas");
+            assertThat(cluster.state().services().values()).isEmpty();
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void theReplicasOfAllServicesCountTogether() throws Exception {
+        var file = Files.writeString(folder.resolve("many.yml"), """
+                services:
+                  a: &many {image: "app:1", scale: 50000}
+                  b: *many
+                  c: *many
+                  d: *many
+                """);
+
+        for (var command : List.of("diff", "deploy -d")) {
+            assertThat(run(command + " --resolve-image never -c " + file + " many")
+                            .err())
+                    .contains("the cluster would have 200000 replicas: the limit is 150000");
+        }
+        assertThat(cluster.state().services().values()).isEmpty();
+    }
+
+    @Test
+    @Timeout(15)
+    void aRangeOfAllPortsIsRefusedQuickly() {
+        assertThat(run("service create -d --name web -p 1-65535:1-65535 app:1").err())
+                .contains("too many published ports: the limit is 20000");
+    }
+}
