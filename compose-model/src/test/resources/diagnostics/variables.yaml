@@ -1,7 +1,7 @@
 services:
   web:
     image: "registry.example/web:${TAG:?set TAG to the version}"
-    command: echo 5$
+    command: echo ${5}
     deploy:
       replicas: ${WORD}
       labels:

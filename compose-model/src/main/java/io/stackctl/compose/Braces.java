@@ -29,7 +29,7 @@ final class Braces {
         int depth = 0;
         for (int i = text.indexOf('$'); i >= 0 && i <= last; i++) {
             char c = text.charAt(i);
-            if (c == '$' && i + 1 < text.length()) {
+            if (c == '$' && i + 1 < text.length() && text.charAt(i + 1) != '}') {
                 i++;
                 if (text.charAt(i) == '{') {
                     openings[found] = i;

@@ -60,7 +60,7 @@ public final class ComposeLoader {
             CrossCheck.check(found, files, loader.reading, loader.diagnostics);
             KeyEffects.tell(found.tree(), loader.reading, loader.diagnostics);
         });
-        Diagnostics found = loader.diagnostics.toDiagnostics();
+        Diagnostics found = NoBreakSpaces.explain(loader.diagnostics.toDiagnostics());
         return new Loaded(file.filter(_ -> !found.hasErrors()), found);
     }
 
@@ -74,7 +74,7 @@ public final class ComposeLoader {
             List<String> names, Environment environment, Files files, boolean interpolate, Reading reading) {
         ComposeLoader loader = new ComposeLoader(environment, files, reading);
         Optional<Yaml.Mapping> tree = loader.merged(names, interpolate);
-        Diagnostics found = loader.diagnostics.toDiagnostics();
+        Diagnostics found = NoBreakSpaces.explain(loader.diagnostics.toDiagnostics());
         return new Shown(tree.filter(_ -> !found.hasErrors()), found);
     }
 
@@ -93,7 +93,8 @@ public final class ComposeLoader {
         Composition composition = new Composition(files, reading, interpolate, diagnostics);
         Optional<Yaml.Mapping> merged = composition.compose(given, directory(given), environment);
         complete = composition.isComplete();
-        return merged.map(file -> Profiles.select(file, environment));
+        return merged.map(file -> Profiles.select(file, environment))
+                .map(file -> AwaitedServices.apply(file, diagnostics));
     }
 
     private String path(String name) {

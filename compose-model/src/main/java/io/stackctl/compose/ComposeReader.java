@@ -16,7 +16,10 @@ final class ComposeReader {
     private final Files files;
     private final Diagnostics.Collector diagnostics;
 
-    ComposeReader(Files files, Diagnostics.Collector diagnostics) {
+    private final Reading reading;
+
+    ComposeReader(Files files, Reading reading, Diagnostics.Collector diagnostics) {
+        this.reading = reading;
         this.files = files;
         this.diagnostics = diagnostics;
     }
@@ -67,6 +70,9 @@ final class ComposeReader {
                             .withLabel("write \"" + written + "\" in quotes"));
             return Optional.of(ComposeVersion.LATEST);
         }
+        if (reading == Reading.OURS && isVersionTwo(root)) {
+            return Optional.of(ComposeVersion.LATEST);
+        }
         Optional<ComposeVersion> known = ComposeVersion.parse(text);
         if (known.isEmpty()) {
             diagnostics.add(Diagnostic.at(
@@ -82,6 +88,14 @@ final class ComposeReader {
                             .orElse("use 3.0 to 3.13, or leave `version` out")));
         }
         return known;
+    }
+
+    /** The Compose Specification, which our latest version includes, is a superset of the formats 2.x. */
+    static boolean isVersionTwo(Yaml.Mapping root) {
+        return root.get("version")
+                .map(Forms::given)
+                .filter(text -> text.matches("2(\\.[0-9]+)?"))
+                .isPresent();
     }
 
     private static Diagnostic diagnostic(YamlProblem problem) {

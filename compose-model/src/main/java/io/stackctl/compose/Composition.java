@@ -30,7 +30,7 @@ final class Composition {
         this.reading = reading;
         this.interpolate = interpolate;
         this.diagnostics = diagnostics;
-        this.reader = new ComposeReader(files, diagnostics);
+        this.reader = new ComposeReader(files, reading, diagnostics);
         this.merger = new Merger(reading, diagnostics);
     }
 
@@ -103,6 +103,10 @@ final class Composition {
                 : file.get().root();
         Yaml.Mapping allowed = ForbiddenKeys.check(root, reading, diagnostics);
         Yaml.Mapping text = interpolate ? (Yaml.Mapping) interpolator.interpolate(allowed) : allowed;
+        if (!PortRangeCheck.passes(text, diagnostics)) {
+            complete = false;
+            return Optional.empty();
+        }
         Yaml.Mapping sound =
                 new SchemaCheck(reading, diagnostics).check(text, file.get().version());
         Context context = new Context(file.get().version(), reading, directory, environment, files, diagnostics);

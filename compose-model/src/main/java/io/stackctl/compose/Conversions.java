@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Where a value that came from variables stands for a number or a boolean. The list is Docker's: {@code init},
- * {@code pids} and {@code tmpfs.size} are not on it.
+ * Where a value that came from variables stands for a number or a boolean. The list is Docker's; our own
+ * reading adds every other field for which the schema allows a number or a boolean but no text.
  */
 final class Conversions {
     private static final List<Rule> RULES = List.of(
@@ -89,19 +89,39 @@ final class Conversions {
 
     private static final int LONGEST_RULE = 6;
 
-    static Result convert(YamlPath path, Yaml.Scalar scalar) {
-        if (path.length() > LONGEST_RULE) {
+    static Result convert(YamlPath path, Yaml.Scalar scalar, Reading reading) {
+        Optional<Kind> kind = dockerKind(path).or(() -> reading == Reading.OURS ? schemaKind(path) : Optional.empty());
+        if (kind.isEmpty()) {
             return new Converted(scalar);
         }
-        List<String> steps = path.steps();
-        for (Rule rule : RULES) {
-            if (rule.matches(steps)) {
-                Optional<ScalarValue> value = value(rule.kind(), scalar.value().print());
-                return value.<Result>map(v -> new Converted(scalar.with(v)))
-                        .orElseGet(() -> new Impossible(rule.kind().words));
-            }
+        return value(kind.get(), scalar.value().print())
+                .<Result>map(value -> new Converted(scalar.with(value)))
+                .orElseGet(() -> new Impossible(kind.get().words));
+    }
+
+    private static Optional<Kind> dockerKind(YamlPath path) {
+        if (path.length() > LONGEST_RULE) {
+            return Optional.empty();
         }
-        return new Converted(scalar);
+        List<String> steps = path.steps();
+        return RULES.stream()
+                .filter(rule -> rule.matches(steps))
+                .map(Rule::kind)
+                .findFirst();
+    }
+
+    private static Optional<Kind> schemaKind(YamlPath path) {
+        List<?> types = SchemaTypes.at(path);
+        if (types.contains("string")) {
+            return Optional.empty();
+        }
+        if (types.contains("boolean")) {
+            return Optional.of(Kind.BOOLEAN);
+        }
+        if (types.contains("integer")) {
+            return Optional.of(Kind.WHOLE);
+        }
+        return types.contains("number") ? Optional.of(Kind.REAL) : Optional.empty();
     }
 
     private static Optional<ScalarValue> value(Kind kind, String text) {

@@ -76,7 +76,9 @@ final class DeployCheck {
         oneOf("endpoint_mode", deploy.endpointMode(), ENDPOINT_MODES);
         deploy.update().ifPresent(rollout -> oneOf("failure_action", rollout.failureAction(), FAILURE_ACTIONS));
         deploy.rollback().ifPresent(rollout -> oneOf("failure_action", rollout.failureAction(), FAILURE_ACTIONS));
-        deploy.restartPolicy().ifPresent(policy -> oneOf("condition", policy.condition(), CONDITIONS));
+        deploy.restartPolicy()
+                .ifPresent(
+                        policy -> oneOf("condition", policy.condition().map(RestartConditions::canonical), CONDITIONS));
         deploy.placement().constraints().forEach(this::constraint);
         service.healthcheck().ifPresent(this::healthcheck);
         notNegative("stop_grace_period", service.command().stopGracePeriod());

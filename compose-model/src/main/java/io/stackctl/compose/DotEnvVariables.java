@@ -46,6 +46,11 @@ final class DotEnvVariables {
             boolean braced = text.startsWith("{", dollar + 1);
             int start = braced ? dollar + 2 : dollar + 1;
             int nameEnd = VariableName.end(text, start);
+            if (!braced && nameEnd == start) {
+                out.append('$');
+                from = start;
+                continue;
+            }
             int end = braced ? braces.closing(dollar + 1) : nameEnd;
             if (nameEnd == start || end < nameEnd || depth > Limits.VARIABLE_DEPTH) {
                 return new Malformed(dollar);

@@ -65,7 +65,11 @@ public final class EnvFile {
                 return new Invalid(i + 1, "no variable name before `=`");
             }
             if (name.chars().anyMatch(Character::isWhitespace)) {
-                return new Invalid(i + 1, "the variable name `" + name + "` holds blanks");
+                // Anything else may be a part of a value, such as the second line of a private key.
+                boolean printable = sign >= 0 && name.matches("(export\\s+)?[\\w.-]+\\s*");
+                return new Invalid(
+                        i + 1,
+                        printable ? "the variable name `" + name + "` holds blanks" : "the line is not `NAME=value`");
             }
             parsed.add(new Line(name, sign < 0 ? Optional.empty() : Optional.of(content.substring(sign + 1)), i + 1));
         }

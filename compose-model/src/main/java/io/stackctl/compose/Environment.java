@@ -8,6 +8,8 @@ import java.util.TreeMap;
 
 /** The variables that compose files may use. Values may be secret: the text form shows names only. */
 public record Environment(SortedMap<String, Variable> variables) {
+    private static final String PROCESS = "the environment";
+
     public Environment {
         variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
     }
@@ -31,12 +33,19 @@ public record Environment(SortedMap<String, Variable> variables) {
     /** The variables of the process that runs the command. */
     public static Environment of(Map<String, String> variables) {
         SortedMap<String, Variable> named = new TreeMap<>();
-        variables.forEach((name, value) -> named.put(name, new Variable(value, "the environment")));
+        variables.forEach((name, value) -> named.put(name, new Variable(value, PROCESS)));
         return new Environment(named);
     }
 
     public Optional<String> get(String name) {
         return variable(name).map(Variable::value);
+    }
+
+    /** The value only if the process has it, not if it comes from an env file. */
+    Optional<String> ofProcess(String name) {
+        return variable(name)
+                .filter(variable -> variable.origin().equals(PROCESS))
+                .map(Variable::value);
     }
 
     public Optional<Variable> variable(String name) {

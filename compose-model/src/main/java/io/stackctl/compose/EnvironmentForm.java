@@ -84,13 +84,27 @@ final class EnvironmentForm {
                 .or(() -> Optional.ofNullable(earlier.get(name)).flatMap(entry -> Forms.print(entry.value())));
     }
 
+    /**
+     * A bare name takes any variable of that name. An empty value stays empty in Compose, but docker stack fills it from the process
+     * environment, and deployed files rely on that. Neither fills it from {@code .env}.
+     */
     private static Yaml fromClient(String name, Yaml value, Context context) {
-        return Forms.given(value).isEmpty()
-                ? context.environment()
-                        .get(name)
-                        .<Yaml>map(text -> Yaml.Scalar.text(text, value.span()))
-                        .orElse(value)
-                : value;
+        Optional<String> written = Forms.print(value);
+        if (!written.orElse("").isEmpty()) {
+            return value;
+        }
+        Optional<String> found = written.isEmpty()
+                ? context.environment().get(name)
+                : context.environment().ofProcess(name);
+        if (written.isPresent() && !found.orElse("").isEmpty() && context.reading() == Reading.OURS) {
+            context.warn(
+                    value.span(),
+                    Code.EMPTY_VALUE_FILLED,
+                    "`" + name
+                            + "` is empty here, but takes its value from the shell's environment, as with docker stack",
+                    "write `" + name + "` without a value to pass it on, or unset it in the shell");
+        }
+        return found.<Yaml>map(text -> Yaml.Scalar.text(text, value.span())).orElse(value);
     }
 
     private static List<Yaml.Entry> readFile(
@@ -110,38 +124,26 @@ final class EnvironmentForm {
             case Files.Content.Found found ->
                 switch (EnvFile.parse(found.bytes())) {
                     case EnvFile.Invalid(var line, var reason) -> {
-                        context.diagnostics()
-                                .add(Diagnostic.at(
-                                                place.span(), Code.INVALID_ENV_FILE, path + ":" + line + ": " + reason)
-                                        .withLabel("this file has a mistake"));
+                        boolean longFormReads = longForm.isEmpty()
+                                && context.reading() == Reading.OURS
+                                && EnvFileComparison.composeAccepts(found.bytes(), variables);
+                        context.refuse(
+                                place.span(),
+                                Code.INVALID_ENV_FILE,
+                                path + ":" + line + ": " + reason,
+                                longFormReads
+                                        ? "write `- path: " + written + "` to read the file as docker compose does"
+                                        : "this file has a mistake");
                         yield List.of();
                     }
                     case EnvFile.Parsed(var lines) -> {
                         if (longForm.isEmpty() && context.reading() == Reading.OURS) {
-                            tellOfQuotes(lines, path, place, context);
+                            new EnvFileComparison(path, place.span(), context).warn(lines, found.bytes(), variables);
                         }
                         yield entries(lines, place, context);
                     }
                 };
         };
-    }
-
-    /** Once for each file: who wrote one value so wrote others so too. */
-    private static void tellOfQuotes(List<EnvFile.Line> lines, String path, Yaml place, Context context) {
-        lines.stream()
-                .filter(line -> line.value().filter(EnvironmentForm::isQuoted).isPresent())
-                .findFirst()
-                .ifPresent(line -> context.warn(
-                        place.span(),
-                        Code.KEPT_QUOTES,
-                        path + ":" + line.number() + ": the quotes belong to the value of `" + line.name() + "`",
-                        "write `- path: ...` to have them taken off"));
-    }
-
-    private static boolean isQuoted(String value) {
-        return value.length() > 1
-                && (value.startsWith("'") || value.startsWith("\""))
-                && value.charAt(0) == value.charAt(value.length() - 1);
     }
 
     /** The grammar of {@code .env}, which the long form has unless it says {@code format: raw}. */

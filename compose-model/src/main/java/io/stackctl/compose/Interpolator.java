@@ -67,7 +67,7 @@ final class Interpolator {
     }
 
     private Yaml.Scalar convert(YamlPath path, Yaml.Scalar scalar) {
-        return switch (Conversions.convert(path, scalar)) {
+        return switch (Conversions.convert(path, scalar, reading)) {
             case Conversions.Converted(var converted) -> converted;
             case Conversions.Impossible(var wanted) -> {
                 diagnostics.add(Diagnostic.at(

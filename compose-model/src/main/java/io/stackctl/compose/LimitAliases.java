@@ -57,6 +57,16 @@ final class LimitAliases {
 
     /** -1 means no limit. */
     private static Optional<Yaml> pids(Yaml value, Context context) {
-        return Forms.given(value).equals("-1") ? Optional.empty() : Forms.numberOrNothing(value, context);
+        String text = Forms.given(value);
+        if (!text.matches("-?[0-9]{1,18}")) {
+            return context.refuse(
+                    value.span(),
+                    Code.INVALID_NUMBER,
+                    "`pids_limit` must be a whole number",
+                    "write `100`, or -1 for no limit");
+        }
+        return text.equals("-1")
+                ? Optional.empty()
+                : Forms.numberOrNothing(Yaml.Scalar.number(Long.parseLong(text), value.span()), context);
     }
 }

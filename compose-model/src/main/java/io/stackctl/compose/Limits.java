@@ -26,5 +26,8 @@ public final class Limits {
     /** Ports that one range may stand for. */
     static final int PORTS_PER_RANGE = 65_536;
 
+    /** Ports that all ranges of one file may stand for: every TCP and every UDP port. */
+    static final int RANGE_PORTS_PER_FILE = 2 * PORTS_PER_RANGE;
+
     private Limits() {}
 }

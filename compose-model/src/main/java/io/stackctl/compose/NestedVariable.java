@@ -36,7 +36,8 @@ record NestedVariable(String name, String operator, String operand, int at, int 
         }
         String operand = text.substring(signAt + 1, end);
         String operator = text.substring(operatorAt, signAt + 1);
-        boolean known = !operator.endsWith("+") && operand.indexOf('$') < 0;
+        int dollar = operand.indexOf('$');
+        boolean known = !operator.endsWith("+") && (dollar < 0 || dollar == operand.length() - 1);
         return known
                 ? Optional.empty()
                 : Optional.of(new NestedVariable(

@@ -42,6 +42,17 @@ final class QuickShape {
         this.version = version;
     }
 
+    static Map<?, ?> schema() {
+        return Whole.SCHEMA;
+    }
+
+    /** Whether a key matches one of the schema's {@code patternProperties}. */
+    static boolean matches(Object pattern, String key) {
+        return PATTERNS.computeIfAbsent(pattern, QuickShape::compiled)
+                .matcher(key)
+                .find();
+    }
+
     /** Reads the schema, if nobody has yet. */
     static void prepare() {
         Objects.requireNonNull(Whole.SCHEMA);
@@ -68,11 +79,11 @@ final class QuickShape {
     }
 
     /** Ours are all in one place. */
-    private static Map<?, ?> named(String place) {
+    static Map<?, ?> named(String place) {
         return map(map(Whole.SCHEMA, "$defs"), place.substring("#/$defs/".length()));
     }
 
-    private static Map<?, ?> map(Map<?, ?> in, Object key) {
+    static Map<?, ?> map(Map<?, ?> in, Object key) {
         return in.get(key) instanceof Map<?, ?> map ? map : Map.of();
     }
 
@@ -177,9 +188,7 @@ final class QuickShape {
         for (var pattern : map(schema, "patternProperties").entrySet()) {
             if (pattern.getValue() instanceof Map<?, ?> property
                     && !isNewer(property.get("since"))
-                    && PATTERNS.computeIfAbsent(pattern.getKey(), QuickShape::compiled)
-                            .matcher(key)
-                            .find()) {
+                    && matches(pattern.getKey(), key)) {
                 known = true;
                 if (!fits(value, property, depth)) {
                     return false;

@@ -1,6 +1,7 @@
 package io.stackctl.compose;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -92,6 +93,8 @@ final class Template {
         int lastUse = -1;
         List<Use> uses = new ArrayList<>();
         List<Integer> malformed = new ArrayList<>();
+        BitSet literal = new BitSet();
+        boolean brokenBraces = false;
         int from = 0;
         for (int dollar = text.indexOf('$'); dollar >= 0; dollar = text.indexOf('$', from)) {
             out.append(text, from, dollar);
@@ -123,6 +126,8 @@ final class Template {
             }
             Optional<Written> written = unclosed ? Optional.empty() : Written.at(text, dollar);
             if (written.isEmpty()) {
+                literal.set(out.length() + malformed.size());
+                brokenBraces |= text.startsWith("{", dollar + 1);
                 malformed.add(dollar);
                 from = dollar + 1;
                 continue;
@@ -148,9 +153,26 @@ final class Template {
             out.append(substitution.value(value));
         }
         out.append(text, from, text.length());
-        return malformed.isEmpty() || lastUse > malformed.getLast()
-                ? new Replaced(out.toString(), uses, malformed)
-                : new Malformed(malformed.getLast());
+        if (malformed.isEmpty() || lastUse > malformed.getLast()) {
+            return new Replaced(out.toString(), uses, malformed);
+        }
+        // Docker refuses this text. Compose keeps each dollar that starts no variable, unless a brace follows it.
+        if (reading == Reading.OURS && !brokenBraces) {
+            return new Replaced(withDollars(out, literal), uses, List.of());
+        }
+        return new Malformed(malformed.reversed().stream()
+                .filter(at -> reading == Reading.PEER || text.startsWith("{", at + 1))
+                .findFirst()
+                .orElseThrow());
+    }
+
+    /** {@code dollars}: the indexes in the result at which a dollar is inserted. */
+    private static String withDollars(CharSequence text, BitSet dollars) {
+        StringBuilder out = new StringBuilder();
+        for (int from = 0; from < text.length() || dollars.get(out.length()); ) {
+            out.append(dollars.get(out.length()) ? '$' : text.charAt(from++));
+        }
+        return out.toString();
     }
 
     private static Oddity oddity(boolean bare, Substitution substitution) {

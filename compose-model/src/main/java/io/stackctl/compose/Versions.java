@@ -12,7 +12,9 @@ final class Versions {
 
     static void compare(
             ComposeReader.VersionedFile first, ComposeReader.VersionedFile other, Diagnostics.Collector diagnostics) {
-        if (!first.version().equals(other.version())) {
+        // docker stack refuses a 2.x file anyway, and Compose ignores the version.
+        boolean ignored = ComposeReader.isVersionTwo(first.root()) || ComposeReader.isVersionTwo(other.root());
+        if (!ignored && !first.version().equals(other.version())) {
             String message = "the files have different versions: " + first.version() + " and " + other.version();
             Diagnostic mismatch = Diagnostic.at(versionKey(other), Code.VERSION_MISMATCH, message)
                     .withLabel("this file says " + other.version())

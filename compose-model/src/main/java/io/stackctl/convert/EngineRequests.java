@@ -1,5 +1,6 @@
 package io.stackctl.convert;
 
+import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.FileObject;
 import io.stackctl.spec.ConfigSpec;
@@ -30,7 +31,10 @@ public final class EngineRequests {
     private final ComposeFile file;
     private final ArrayNode requests = JsonNodeFactory.instance.arrayNode();
 
-    private EngineRequests(Scope scope, ComposeFile file) {
+    private final Reading reading;
+
+    private EngineRequests(Scope scope, ComposeFile file, Reading reading) {
+        this.reading = reading;
         this.scope = scope;
         this.file = file;
     }
@@ -41,8 +45,13 @@ public final class EngineRequests {
      * @param file what the stack was converted from
      */
     public static String print(StackConverter.Converted converted, ComposeFile file) {
+        return print(converted, file, Reading.PEER);
+    }
+
+    /** In our own reading, the requests also hold what docker stack drops, wherever the API has a field for it. */
+    public static String print(StackConverter.Converted converted, ComposeFile file, Reading reading) {
         StackSpec stack = converted.stack().orElseThrow();
-        EngineRequests requests = new EngineRequests(new Scope(stack.name()), file);
+        EngineRequests requests = new EngineRequests(new Scope(stack.name()), file, reading);
         requests.add(stack, converted.secrets(), converted.configs());
         return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(requests.requests) + "\n";
     }
@@ -60,7 +69,8 @@ public final class EngineRequests {
                                 service,
                                 Optional.ofNullable(services.get(service.name()))
                                         .orElseThrow(),
-                                this::configName)));
+                                this::configName,
+                                reading)));
     }
 
     private String configName(String key) {
@@ -79,6 +89,7 @@ public final class EngineRequests {
         Bodies.pairs(body, "Options", network.driverOptions());
         body.put("Internal", network.internal());
         body.put("Attachable", network.attachable());
+        Bodies.flag(body, "EnableIPv6", network.ipv6().isPresent());
         Bodies.pairs(body, "Labels", network.labels());
         Optional.ofNullable(byName(file.networks(), written -> scope.name(written.key(), written.name()))
                         .get(network.name()))

@@ -29,7 +29,14 @@ final class ObjectNames {
 
     void network(Network network) {
         if (!network.external()) {
-            check("network", scope.name(network.key(), network.name()), network.span());
+            String name = scope.name(network.key(), network.name());
+            if (fits("network", name, network.span(), DnsName.LONGEST) && !DnsName.validForNetwork(name)) {
+                refuse(
+                        "network",
+                        name,
+                        network.span(),
+                        "use letters, digits, `-`, `_` and `.`, the first and last a letter or digit");
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stackctl.convert;
 
 import io.stackctl.compose.LegacyRestart;
+import io.stackctl.compose.RestartConditions;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Service;
@@ -50,7 +51,10 @@ final class RolloutConverter {
     private static Restart restart(Deploy.RestartPolicy policy) {
         Restart standard = Defaults.RESTART;
         return new Restart(
-                Words.constant(List.of(Restart.Condition.values()), policy.condition(), standard.condition()),
+                Words.constant(
+                        List.of(Restart.Condition.values()),
+                        policy.condition().map(RestartConditions::canonical),
+                        standard.condition()),
                 policy.delay().map(Located::value).orElse(standard.delay()),
                 policy.maxAttempts().map(RolloutConverter::toInt).orElse(standard.maxAttempts()),
                 policy.window().map(Located::value).orElse(standard.window()));

@@ -1,6 +1,7 @@
 package io.stackctl.convert;
 
 import io.stackctl.compose.LegacyRestart;
+import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Port;
@@ -32,8 +33,12 @@ final class ServiceRequest {
     }
 
     /** @param configNames what the configs of the file are called in the cluster */
-    static ObjectNode of(ServiceSpec spec, Service written, UnaryOperator<String> configNames) {
-        return new ServiceRequest(spec, written, configNames).body();
+    static ObjectNode of(ServiceSpec spec, Service written, UnaryOperator<String> configNames, Reading reading) {
+        ObjectNode body = new ServiceRequest(spec, written, configNames).body();
+        if (reading == Reading.OURS) {
+            RequestAdditions.add(body, spec, written);
+        }
+        return body;
     }
 
     private ObjectNode body() {
@@ -192,6 +197,7 @@ final class ServiceRequest {
                 Bodies.number(one, "TargetPort", port.target().orElse(0L));
                 Bodies.number(one, "PublishedPort", port.published().orElse(0L));
                 port.mode().ifPresent(mode -> one.put("PublishMode", mode.value()));
+                port.hostAddress().ifPresent(address -> one.put("HostIP", address));
             });
         }
         return endpoint;

@@ -24,6 +24,22 @@ final class SyntaxProblems {
                 YamlProblem.Kind.SYNTAX, message, Spans.at(source, text, e.getPosition()), Optional.empty());
     }
 
+    /** For a file that could not be read: a code fence that was copied along with it is then the cause. */
+    static Optional<YamlProblem> markdownFence(Source source) {
+        for (int number = 1; number <= source.lineCount(); number++) {
+            // An indented fence further down is more likely the content of a block scalar.
+            String line = number == 1 ? source.line(number).stripLeading() : source.line(number);
+            if (line.startsWith("```") || line.startsWith("~~~")) {
+                return Optional.of(new YamlProblem(
+                        YamlProblem.Kind.SYNTAX,
+                        "this line is a Markdown code fence, not YAML; remove the fences and any text outside them",
+                        Span.at(source, number, 1).part(0, source.line(number).length()),
+                        Optional.empty()));
+            }
+        }
+        return Optional.empty();
+    }
+
     private static String message(Source source, Span span, MarkedYamlEngineException e) {
         String line = source.line(span.line());
         String rest = line.substring(source.index(span.line(), span.column()));

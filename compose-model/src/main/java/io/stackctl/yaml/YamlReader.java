@@ -80,6 +80,12 @@ public final class YamlReader {
         } catch (YamlEngineException e) {
             problems.add(problem(YamlProblem.Kind.SYNTAX, String.valueOf(e.getMessage()), source.start()));
         }
+        if (!(root.orElse(null) instanceof Yaml.Mapping)) {
+            SyntaxProblems.markdownFence(source).ifPresent(fence -> {
+                problems.clear();
+                problems.add(fence);
+            });
+        }
         return new Document(source, root, tags, problems);
     }
 

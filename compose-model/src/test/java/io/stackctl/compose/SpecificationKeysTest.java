@@ -233,10 +233,16 @@ class SpecificationKeysTest {
                         .command()
                         .environment())
                 .containsExactly("OPTIONS=\"--size=2\"", "PW=pa$sword!");
-        assertThat(loaded.diagnostics().all()).singleElement().satisfies(warning -> {
-            assertThat(warning.code()).isEqualTo(Code.KEPT_QUOTES);
-            assertThat(warning.message()).contains("raw.env:2:", "`OPTIONS`");
-        });
+        assertThat(loaded.diagnostics().all())
+                .satisfiesExactly(
+                        warning -> {
+                            assertThat(warning.code()).isEqualTo(Code.KEPT_QUOTES);
+                            assertThat(warning.message()).contains("raw.env:2:", "`OPTIONS`");
+                        },
+                        warning -> {
+                            assertThat(warning.code()).isEqualTo(Code.ENV_FILE_DIFFERENCE);
+                            assertThat(warning.message()).contains("raw.env:1:", "`PW`");
+                        });
     }
 
     private static ContainerSpec container(String lines) {

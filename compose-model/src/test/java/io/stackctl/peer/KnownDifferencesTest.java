@@ -186,6 +186,26 @@ class KnownDifferencesTest {
                         web("depends_on: [db]\n  db: {image: redis}"),
                         Set.of(IGNORED_KEY),
                         Set.of(NOW_HONOURED)),
+                difference(
+                        "`version: \"2.4\"`",
+                        "version: '2.4'\n" + web("init: true"),
+                        Set.of(Code.UNSUPPORTED_VERSION),
+                        Set.of()),
+                difference(
+                        "a `$` that starts no variable, as in `^[a-z]+$`",
+                        web("user: a$"),
+                        Set.of(INVALID_VARIABLE),
+                        Set.of()),
+                difference(
+                        "a variable in `init`, `pids` and other boolean or numeric fields",
+                        web("init: ${A:-true}"),
+                        Set.of(WRONG_TYPE),
+                        Set.of()),
+                difference(
+                        "`TOKEN=` while the shell has that variable",
+                        web("environment: [B=]"),
+                        Set.of(),
+                        Set.of(Code.EMPTY_VALUE_FILLED)),
                 difference("`pull_policy`", web("pull_policy: always"), Set.of(UNKNOWN_KEY), Set.of()),
                 difference("`$FOO-bar`", web("hostname: $B-bar"), Set.of(UNBRACED_OPERATOR), Set.of(UNBRACED_OPERATOR)),
                 difference(

@@ -24,6 +24,11 @@ public final class DnsName {
         return isLetterOrDigit(name.charAt(0)) && isLetterOrDigit(name.charAt(name.length() - 1));
     }
 
+    /** Like {@link #valid}, but dots may separate the parts, as Docker Compose allows in the name of a network. */
+    public static boolean validForNetwork(String name) {
+        return !name.contains("..") && valid(name.replace('.', '-'));
+    }
+
     private static boolean isLetterOrDigit(char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
     }

@@ -4,7 +4,9 @@ import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.StackNames;
+import io.stackctl.compose.Reading;
 import io.stackctl.convert.EngineRequests;
+import io.stackctl.convert.RequestOmissions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +43,11 @@ public final class ConvertCommand implements Callable<Integer> {
         StackNames.check(stack);
         var input = new ComposeInput(context, compose, reading.chosen());
         var file = input.forDeploy();
-        context.print(EngineRequests.print(input.converted(stack, file), file));
+        var converted = input.converted(stack, file);
+        context.print(EngineRequests.print(converted, file, reading.chosen()));
+        if (reading.chosen() == Reading.OURS) {
+            RequestOmissions.of(converted.stack().orElseThrow()).forEach(line -> context.tell("warning: " + line));
+        }
         return ExitCode.SUCCESS.number();
     }
 }

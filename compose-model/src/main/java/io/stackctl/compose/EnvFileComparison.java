@@ -1,0 +1,92 @@
+package io.stackctl.compose;
+
+import io.stackctl.diagnostic.Code;
+import io.stackctl.yaml.Span;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Warns about each line of a short-form {@code env_file} that docker compose reads differently. It parses the file both ways, so no kind
+ * of difference is missed. Messages never contain values.
+ */
+final class EnvFileComparison {
+    private static final int WARNINGS_PER_FILE = 50;
+
+    private final String path;
+    private final Span place;
+    private final Context context;
+
+    EnvFileComparison(String path, Span place, Context context) {
+        this.path = path;
+        this.place = place;
+        this.context = context;
+    }
+
+    static boolean composeAccepts(byte[] content, Function<String, Optional<String>> variables) {
+        return DotEnv.parse(0, "", content, variables).notes().stream()
+                .noneMatch(note -> note.code() == Code.INVALID_ENV_FILE);
+    }
+
+    /** {@code lines}: the file as docker stack reads it. */
+    void warn(List<EnvFile.Line> lines, byte[] content, Function<String, Optional<String>> variables) {
+        Map<Integer, String> compose = new HashMap<>();
+        DotEnv.parse(0, path, content, variables).lines().forEach(line -> compose.put(line.number(), line.value()));
+        lines.stream()
+                .filter(line -> differs(line, Optional.ofNullable(compose.get(line.number()))))
+                .limit(WARNINGS_PER_FILE)
+                .forEach(this::warn);
+    }
+
+    /** Where Compose rejects the line it has no other value, except that a quoted value is always worth a warning. */
+    private static boolean differs(EnvFile.Line line, Optional<String> compose) {
+        if (line.value().isEmpty()) {
+            return compose.isPresent() && line.name().contains(":");
+        }
+        return compose.isPresent()
+                ? !compose.equals(line.value())
+                : isQuoted(line.value().get());
+    }
+
+    private void warn(EnvFile.Line line) {
+        String at = path + ":" + line.number() + ": ";
+        String value = line.value().orElse("");
+        if (isQuoted(value)) {
+            context.warn(
+                    place,
+                    Code.KEPT_QUOTES,
+                    at + "the quotes belong to the value of `" + line.name() + "`",
+                    "write `- path: ...` to have them taken off");
+            return;
+        }
+        String name = line.name().split(":", 2)[0];
+        context.warn(
+                place,
+                Code.ENV_FILE_DIFFERENCE,
+                at + "docker compose reads another value for `" + name + "`: " + reason(line.name(), value),
+                "write `- path: ...` to read it as docker compose does, and add `format: raw` to keep it as it is");
+    }
+
+    private static String reason(String name, String value) {
+        if (name.contains(":")) {
+            return "it ends the name at `:`";
+        }
+        if (value.stripLeading().startsWith("'") || value.stripLeading().startsWith("\"")) {
+            return "it removes the quotes";
+        }
+        if (value.contains(" #")) {
+            return "it ends the value at ` #`";
+        }
+        return value.contains("$") && value.equals(value.strip())
+                ? "it expands `$`"
+                : "it removes the spaces around the value";
+    }
+
+    private static boolean isQuoted(String value) {
+        return value.length() > 1
+                && (value.startsWith("'") || value.startsWith("\""))
+                && value.charAt(0) == value.charAt(value.length() - 1);
+    }
+}

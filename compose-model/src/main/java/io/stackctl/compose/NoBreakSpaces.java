@@ -1,0 +1,74 @@
+package io.stackctl.compose;
+
+import io.stackctl.diagnostic.Code;
+import io.stackctl.diagnostic.Diagnostic;
+import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.yaml.Source;
+import io.stackctl.yaml.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Names the no-break space behind an error. Text copied from a web page often has one, YAML does not treat it as white space, and the
+ * resulting error can be of any kind and looks wrong to a reader who sees a space.
+ */
+final class NoBreakSpaces {
+    /** In the indentation, after a list dash, around a key's colon, or after a one-word value. */
+    private static final Pattern MISPLACED =
+            Pattern.compile("[ -]*+(?:[\\w./-]++ *+(?:: *+)?[\\w./:-]*+)?([\\u00a0\\u2007\\u202f])");
+
+    private static final int ERRORS_EXAMINED = 100;
+
+    /** The parser notices a missing key separator only at the next key, which may follow comments or empty lines. */
+    private static final int LINES_BEFORE_SYNTAX_ERROR = 10;
+
+    private NoBreakSpaces() {}
+
+    static Diagnostics explain(Diagnostics found) {
+        if (!found.hasErrors()) {
+            return found;
+        }
+        List<Diagnostic> all = new ArrayList<>();
+        int errors = 0;
+        for (Diagnostic diagnostic : found.all()) {
+            all.add(diagnostic.isError() && errors++ < ERRORS_EXAMINED ? explain(diagnostic) : diagnostic);
+        }
+        return new Diagnostics(all);
+    }
+
+    private static Diagnostic explain(Diagnostic error) {
+        int before = error.code() == Code.YAML_SYNTAX ? LINES_BEFORE_SYNTAX_ERROR : 0;
+        return Stream.concat(error.span().stream(), error.related().stream().map(Diagnostic.Related::span))
+                .flatMap(span -> near(span, before))
+                .findFirst()
+                .map(cause -> new Diagnostic(
+                                error.code(),
+                                error.message() + "; " + cause,
+                                error.span(),
+                                error.label(),
+                                error.related(),
+                                error.help())
+                        .withHelp("replace the no-break space with an ordinary space"))
+                .orElse(error);
+    }
+
+    private static Stream<String> near(Span span, int linesBefore) {
+        return IntStream.rangeClosed(0, linesBefore)
+                .mapToObj(back -> inLine(span.source(), span.line() - back))
+                .flatMap(Optional::stream);
+    }
+
+    private static Optional<String> inLine(Source source, int line) {
+        Matcher matcher = MISPLACED.matcher(source.line(line));
+        if (!matcher.lookingAt()) {
+            return Optional.empty();
+        }
+        return Optional.of("line %d has a no-break space (U+%04X) in column %d"
+                .formatted(line, matcher.group(1).codePointAt(0), matcher.start(1) + 1));
+    }
+}

@@ -1,0 +1,67 @@
+package io.stackctl.convert;
+
+import io.stackctl.spec.ContainerSpec;
+import io.stackctl.spec.Defaults;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What a stack's spec holds and {@link EngineRequests} does not print, because it has no field in a request of docker stack. */
+public final class RequestOmissions {
+    private RequestOmissions() {}
+
+    /** One line for each service that loses something. */
+    public static List<String> of(StackSpec stack) {
+        List<String> lines = new ArrayList<>();
+        for (ServiceSpec spec : stack.services()) {
+            List<String> keys = keys(spec);
+            if (!keys.isEmpty()) {
+                lines.add("the request for " + spec.name() + " leaves out " + String.join(", ", keys)
+                        + "; stackctl deploy honours them");
+            }
+            if (spec.ports().stream().anyMatch(port -> port.hostAddress().isPresent())) {
+                lines.add("the request for " + spec.name()
+                        + " has a port with HostIP, which only stackctl honours; Docker publishes it on every address");
+            }
+        }
+        return lines;
+    }
+
+    private static List<String> keys(ServiceSpec spec) {
+        var container = spec.container();
+        var access = container.access();
+        Map<String, Boolean> used = new TreeMap<>();
+        used.put("cgroup", access.namespaces().cgroup().isPresent());
+        used.put("cgroup_parent", access.cgroupParent().isPresent());
+        used.put("depends_on", spec.dependencies().isPresent());
+        used.put("device_cgroup_rules", !access.deviceRules().isEmpty());
+        used.put("devices", !access.devices().isEmpty());
+        used.put("domainname", container.naming().domain().isPresent());
+        used.put("ipc", access.namespaces().ipc().isPresent());
+        used.put(
+                "ipv4_address",
+                spec.networks().stream().anyMatch(network -> network.address().isPresent()));
+        used.put("pid", access.namespaces().process().isPresent());
+        used.put("privileged", container.privileges().privileged());
+        used.put("pull_policy", container.pull() != ContainerSpec.PullPolicy.MISSING);
+        used.put("runtime", access.runtime().isPresent());
+        used.put("security_opt", !container.privileges().securityOptions().isEmpty());
+        used.put("shm_size", access.sharedMemoryBytes() != 0);
+        used.put("userns_mode", access.namespaces().user().isPresent());
+        used.put("uts", access.namespaces().uts().isPresent());
+        used.put("x-drain", !spec.pace().drain().equals(Defaults.DRAIN));
+        used.put("x-lease", spec.pace().lease().isPresent());
+        used.put("x-park", spec.ports().stream().anyMatch(port -> port.park().isPresent()));
+        used.put("x-pre-deploy", !spec.preDeploy().isEmpty());
+        used.put("x-progress-deadline", !spec.pace().progressDeadline().equals(Defaults.PROGRESS_DEADLINE));
+        used.put("x-publish", spec.ports().stream().anyMatch(port -> port.proxyProtocol()));
+        used.put("x-schedule", spec.schedule().isPresent());
+        return used.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}
