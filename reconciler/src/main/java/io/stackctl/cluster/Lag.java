@@ -24,6 +24,13 @@ public enum Lag {
         return said.equals(BEHIND.message) ? BEHIND : said.equals(AWAITED.message) ? AWAITED : NONE;
     }
 
+    /** The node's {@link #message}, followed by the cause if its daemon reported one. Empty for a node that is in sync. */
+    public static String explain(Node node) {
+        var lag = of(node);
+        var cause = node.description().syncError();
+        return lag == NONE || cause.isEmpty() ? lag.message : lag.message + "; cause: " + cause;
+    }
+
     public String message() {
         return message;
     }

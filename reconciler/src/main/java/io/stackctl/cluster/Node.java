@@ -104,6 +104,7 @@ public record Node(
      * @param dataPath empty when its containers cannot reach those of other nodes
      * @param serviceAddresses its containers reach the tasks of a service by the service's own address
      * @param networks what it has and reaches itself; nothing from older daemons, which do not say
+     * @param syncError why it does not apply DNS and load balancer updates; empty while it does, and from older daemons
      */
     public record Description(
             String hostname,
@@ -117,10 +118,40 @@ public record Node(
             Optional<DataPath> dataPath,
             boolean serviceAddresses,
             HostNetworks networks,
-            List<AttachedContainer> attached) {
+            List<AttachedContainer> attached,
+            String syncError) {
         public Description {
             generic = Immutable.sorted((Map<String, Long>) generic);
             attached = List.copyOf(attached);
+        }
+
+        public Description(
+                String hostname,
+                Platform platform,
+                long nanoCpus,
+                long memoryBytes,
+                SortedMap<String, Long> generic,
+                int formats,
+                Optional<Engine> engine,
+                long heapBytes,
+                Optional<DataPath> dataPath,
+                boolean serviceAddresses,
+                HostNetworks networks,
+                List<AttachedContainer> attached) {
+            this(
+                    hostname,
+                    platform,
+                    nanoCpus,
+                    memoryBytes,
+                    generic,
+                    formats,
+                    engine,
+                    heapBytes,
+                    dataPath,
+                    serviceAddresses,
+                    networks,
+                    attached,
+                    "");
         }
 
         public Description(
@@ -198,71 +229,37 @@ public record Node(
         }
 
         public Description withHeap(long bytes) {
-            return new Description(
-                    hostname,
-                    platform,
-                    nanoCpus,
-                    memoryBytes,
-                    generic,
-                    formats,
-                    engine,
-                    bytes,
-                    dataPath,
-                    serviceAddresses,
-                    networks,
-                    attached);
+            return copy(bytes, dataPath, serviceAddresses, networks, attached, syncError);
         }
 
         public Description with(Optional<DataPath> path) {
-            return new Description(
-                    hostname,
-                    platform,
-                    nanoCpus,
-                    memoryBytes,
-                    generic,
-                    formats,
-                    engine,
-                    heapBytes,
-                    path,
-                    serviceAddresses,
-                    networks,
-                    attached);
+            return copy(heapBytes, path, serviceAddresses, networks, attached, syncError);
         }
 
         public Description withServiceAddresses(boolean served) {
-            return new Description(
-                    hostname,
-                    platform,
-                    nanoCpus,
-                    memoryBytes,
-                    generic,
-                    formats,
-                    engine,
-                    heapBytes,
-                    dataPath,
-                    served,
-                    networks,
-                    attached);
+            return copy(heapBytes, dataPath, served, networks, attached, syncError);
         }
 
         public Description with(HostNetworks found) {
-            return new Description(
-                    hostname,
-                    platform,
-                    nanoCpus,
-                    memoryBytes,
-                    generic,
-                    formats,
-                    engine,
-                    heapBytes,
-                    dataPath,
-                    serviceAddresses,
-                    found,
-                    attached);
+            return copy(heapBytes, dataPath, serviceAddresses, found, attached, syncError);
         }
 
         /** {@code now}: on networks of the cluster, without being tasks. */
         public Description withAttached(List<AttachedContainer> now) {
+            return copy(heapBytes, dataPath, serviceAddresses, networks, now, syncError);
+        }
+
+        public Description withSyncError(String cause) {
+            return copy(heapBytes, dataPath, serviceAddresses, networks, attached, cause);
+        }
+
+        private Description copy(
+                long heap,
+                Optional<DataPath> path,
+                boolean served,
+                HostNetworks found,
+                List<AttachedContainer> joined,
+                String error) {
             return new Description(
                     hostname,
                     platform,
@@ -271,11 +268,12 @@ public record Node(
                     generic,
                     formats,
                     engine,
-                    heapBytes,
-                    dataPath,
-                    serviceAddresses,
-                    networks,
-                    now);
+                    heap,
+                    path,
+                    served,
+                    found,
+                    joined,
+                    error);
         }
     }
 

@@ -353,9 +353,11 @@ final class AgentSession {
             return Optional.of(message.setApplied(AppliedRevision.newBuilder().setRevision(told.value()))
                     .build());
         }
-        if (description.isPresent() && !description.equals(described)) {
-            described = description;
-            var node = NodeCodec.toMessage(description.get());
+        // Added here because whatever blocks the node may also block the thread that describes it.
+        var current = description.map(known -> known.withSyncError(follower.syncError()));
+        if (current.isPresent() && !current.equals(described)) {
+            described = current;
+            var node = NodeCodec.toMessage(current.get());
             return Optional.of(message.setDescribed(Described.newBuilder().setDescription(node))
                     .build());
         }

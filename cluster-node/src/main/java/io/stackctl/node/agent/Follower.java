@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,6 +41,7 @@ final class Follower implements AutoCloseable {
     private final Consumer<Revision> onFollowed;
     private final News news = new News();
     private final Durations follows = new Durations();
+    private final SyncStatus sync;
     private final Thread thread;
     private volatile Optional<Told> latest = Optional.empty();
     private Optional<NodePicture> keptPicture = Optional.empty();
@@ -58,6 +60,7 @@ final class Follower implements AutoCloseable {
         this.plane = plane;
         this.disk = disk;
         this.onFollowed = onFollowed;
+        this.sync = new SyncStatus(worker.leases()::now);
         this.thread = Thread.ofVirtual().name("follower").unstarted(this::run);
     }
 
@@ -90,6 +93,11 @@ final class Follower implements AutoCloseable {
         news.raise();
     }
 
+    /** Why the latest desired state is not applied; empty if it is, or has been pending only briefly. */
+    String syncError() {
+        return sync.cause();
+    }
+
     /** A task's status changed: it is kept with the picture. */
     void statusChanged() {
         news.raise();
@@ -116,7 +124,9 @@ final class Follower implements AutoCloseable {
                 try {
                     served = served || serve(told.get(), pauses, keeping);
                 } finally {
+                    sync.begin(SyncStatus.Step.DISK);
                     wait = keeping.join() ? IDLE : AgentLimits.KEEP_STATUSES_EVERY;
+                    sync.idle();
                 }
                 if (served) {
                     followed = told;
@@ -173,11 +183,13 @@ final class Follower implements AutoCloseable {
         var picture = told.picture();
         var trouble = Optional.<String>empty();
         try {
+            sync.begin(SyncStatus.Step.ENGINE);
             worker.ensureNetworks();
         } catch (RuntimeFailure failure) {
             trouble = Optional.of(failure.text());
         }
         try {
+            sync.begin(SyncStatus.Step.KERNEL);
             long begun = System.nanoTime();
             if (told.kept()) {
                 plane.resume(picture);
@@ -186,10 +198,13 @@ final class Follower implements AutoCloseable {
             }
             worker.served(picture);
             follows.since(begun);
+            sync.applied();
+            sync.begin(SyncStatus.Step.DISK);
             var _ = keeping.join();
             onFollowed.accept(picture.revision());
         } catch (IOException failure) {
             trouble = Optional.of(failure.toString());
+            sync.failed(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         }
         if (trouble.isPresent() && pauses.tries() == 0) {
             LOG.warn("names or ports do not follow revision {} yet: {}", picture.revision(), trouble.get());

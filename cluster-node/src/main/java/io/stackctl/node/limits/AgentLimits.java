@@ -87,6 +87,12 @@ public final class AgentLimits {
     /** Poll interval for a container that is paused, or has had no health check since it was. */
     public static final Duration PAUSE_POLL = Duration.ofSeconds(1);
 
+    /** How long a node must fail to apply an update before it reports the cause: well before managers call it out of sync. */
+    public static final Duration SYNC_ERROR_AFTER = Duration.ofSeconds(3);
+
+    /** Characters of that cause. */
+    public static final int SYNC_ERROR_LENGTH = 500;
+
     /** Pause before the second try to open a session; it doubles with each further one. */
     public static final Duration RECONNECT_FIRST = Duration.ofMillis(100);
 

@@ -104,7 +104,8 @@ public final class NodeCodec {
                 .addAllGeneric(Pairs.toAmounts(description.generic()))
                 .setFormats(description.formats())
                 .setHeapBytes(description.heapBytes())
-                .setServiceAddresses(description.serviceAddresses());
+                .setServiceAddresses(description.serviceAddresses())
+                .setSyncError(description.syncError());
         description
                 .engine()
                 .ifPresent(engine -> message.setEngine(EngineMessage.newBuilder()
@@ -166,7 +167,8 @@ public final class NodeCodec {
                         container -> new AttachedContainer(
                                 new NetworkId(container.getNetwork()),
                                 new Ipv4Address(container.getAddress()),
-                                container.getNamesList())));
+                                container.getNamesList())),
+                message.getSyncError());
     }
 
     private static HostNetworksMessage.Builder networks(HostNetworks networks) {

@@ -1,6 +1,7 @@
 package io.stackctl.cli.doctor;
 
 import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.listing.NodesBehind;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import java.io.IOException;
@@ -110,11 +111,12 @@ public final class ClusterChecks {
     private List<Finding> behind() {
         return nodes.nodes().stream()
                 .filter(node -> Lag.of(node) != Lag.NONE)
-                .map(
-                        node -> Finding.fail(
-                                "node " + name(node),
-                                Lag.of(node).message(),
-                                "see in its daemon's log what nftables or the engine refuse, and whether its engine or disk hang"))
+                .map(node -> Finding.fail(
+                        "node " + name(node),
+                        NodesBehind.explain(node),
+                        node.description().syncError().isEmpty()
+                                ? "the node reported no cause; check its daemon's log for errors of nftables, the engine or the disk"
+                                : "fix the cause on that node; its daemon retries automatically"))
                 .toList();
     }
 

@@ -9,12 +9,16 @@ import java.util.List;
 public final class NodesBehind {
     private NodesBehind() {}
 
+    /** The node's lag and its cause, on one line. */
+    public static String explain(Node node) {
+        return Cells.oneLine(Lag.explain(node));
+    }
+
     public static List<String> warnings(List<Node> nodes) {
         var warnings = new ArrayList<String>();
         for (var node : nodes) {
             if (Lag.of(node) != Lag.NONE) {
-                warnings.add("WARNING: node " + Cells.oneLine(node.description().hostname()) + " is "
-                        + Lag.of(node).message());
+                warnings.add("WARNING: node " + Cells.oneLine(node.description().hostname()) + " is " + explain(node));
             }
         }
         return warnings;

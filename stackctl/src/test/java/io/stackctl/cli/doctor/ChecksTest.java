@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.Diagnosis;
 import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.listing.NodesBehind;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -224,6 +225,19 @@ class ChecksTest {
 
         assertThat(troubles(cluster("id-m1", manager("m1", Node.State.READY), behind)))
                 .containsExactly("WARN managers", "FAIL node w1");
+    }
+
+    @Test
+    void aNodeThatIsOutOfSyncIsShownWithTheCauseItReported() {
+        var ready = node("w1", Node.Role.WORKER, Node.State.READY, 1, true);
+        var failing = ready.with(ready.description().withSyncError("nft failed:\nno such file"), NOW);
+        var behind = failing.with(new Node.NodeStatus(Node.State.READY, Lag.BEHIND.message(), ""), NOW);
+        var expected = Lag.BEHIND.message() + "; cause: nft failed: no such file";
+
+        assertThat(cluster("id-m1", manager("m1", Node.State.READY), behind))
+                .extracting(Finding::text)
+                .contains(expected);
+        assertThat(NodesBehind.warnings(List.of(failing, behind))).containsExactly("WARNING: node w1 is " + expected);
     }
 
     @Test

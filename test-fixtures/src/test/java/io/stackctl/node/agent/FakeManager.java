@@ -89,7 +89,7 @@ final class FakeManager implements ManagerLink {
                 .build());
     }
 
-    private void tell(ManagerMessage message) {
+    void tell(ManagerMessage message) {
         toAgent.add(Optional.of(message));
     }
 
