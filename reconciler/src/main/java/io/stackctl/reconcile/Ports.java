@@ -52,6 +52,9 @@ final class Ports {
 
     /** A number that was chosen once stays with the container's port. */
     private static List<PortSpec> kept(List<PortSpec> spec, List<PortSpec> before) {
+        if (spec.stream().noneMatch(Ports::chosen)) {
+            return spec;
+        }
         var left = new ArrayList<>(before);
         left.removeAll(spec);
         var ports = new ArrayList<PortSpec>();

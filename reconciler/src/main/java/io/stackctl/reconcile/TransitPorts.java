@@ -17,6 +17,9 @@ final class TransitPorts {
     private final Draft draft;
     private Optional<SortedSet<Integer>> taken = Optional.empty();
 
+    /** Where the search for a free number continues: all numbers before it are taken. */
+    private int step;
+
     TransitPorts(Draft draft) {
         this.draft = draft;
     }
@@ -28,24 +31,21 @@ final class TransitPorts {
         }
         var kept = new ArrayList<TransitPort>();
         var lacking = new ArrayList<PortSpec>();
+        var present = TransitPort.lookup(service.transit());
+        var seen = new TreeSet<String>();
         for (var port : service.ports()) {
             if (port.mode() != PortSpec.PublishMode.INGRESS || port.published().isEmpty()) {
                 continue;
             }
-            var known = service.transit().stream().filter(it -> it.of(port)).findFirst();
-            if (known.isEmpty()) {
-                lacking.add(port);
-            } else if (!kept.contains(known.get())) {
-                kept.add(known.get());
+            if (seen.add(port.published() + "/" + port.protocol() + "/" + port.hostAddress())) {
+                present.apply(port).ifPresentOrElse(kept::add, () -> lacking.add(port));
             }
         }
         for (var port : lacking) {
-            if (kept.stream().noneMatch(it -> it.of(port))) {
-                free().ifPresentOrElse(
-                                number -> kept.add(new TransitPort(
-                                        number, port.published().orElseThrow(), port.protocol(), port.hostAddress())),
-                                () -> draft.keepAwake(service));
-            }
+            free().ifPresentOrElse(
+                            number -> kept.add(new TransitPort(
+                                    number, port.published().orElseThrow(), port.protocol(), port.hostAddress())),
+                            () -> draft.keepAwake(service));
         }
         if (!kept.equals(service.transit())) {
             draft.put(new Change.PutService(service.withTransit(kept)));
@@ -67,7 +67,7 @@ final class TransitPorts {
     private Optional<Integer> free() {
         var known = taken.orElseGet(() -> taken(draft.state()));
         taken = Optional.of(known);
-        for (int step = 0; step < COUNT; step++) {
+        for (; step < COUNT; step++) {
             int number = TransitPort.FIRST + (int) ((draft.state().revision().value() + step) % COUNT);
             if (known.add(number)) {
                 return Optional.of(number);

@@ -50,15 +50,22 @@ final class Frontends {
         }
         var serving = Names.serving(tasks);
         var leaving = Names.passedOnly(tasks);
+        var transit = TransitPort.lookup(service.transit());
         return service.ports().stream()
                 .filter(port -> port.mode() == PortSpec.PublishMode.INGRESS)
                 .flatMap(port -> port.published().stream()
-                        .map(number -> frontend(state, service, port, number, serving, leaving)))
+                        .map(number -> frontend(state, service, port, number, transit.apply(port), serving, leaving)))
                 .toList();
     }
 
     private static Frontend frontend(
-            ClusterState state, Service service, PortSpec port, int number, List<Task> serving, List<Task> leaving) {
+            ClusterState state,
+            Service service,
+            PortSpec port,
+            int number,
+            Optional<TransitPort> transit,
+            List<Task> serving,
+            List<Task> leaving) {
         return new Frontend(
                 number,
                 port.protocol(),
@@ -67,10 +74,7 @@ final class Frontends {
                 service.name(),
                 backends(state, port, serving),
                 backends(state, port, leaving),
-                service.transit().stream()
-                        .filter(it -> it.of(port))
-                        .map(TransitPort::number)
-                        .findFirst(),
+                transit.map(TransitPort::number),
                 port.park(),
                 port.proxyProtocol(),
                 alsoHeld(service, port));
