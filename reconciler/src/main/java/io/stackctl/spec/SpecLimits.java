@@ -12,8 +12,10 @@ import java.util.function.ToIntFunction;
 public final class SpecLimits {
     public static final int REPLICAS = 50_000;
 
-    /** Enough for the media port range of a TURN or SIP server. */
-    public static final int PORTS = 20_000;
+    public static final int PORTS = 5_000;
+
+    /** Every node holds sockets for each port in ingress mode, and its daemon exits when it runs out of file descriptors. */
+    public static final int CLUSTER_INGRESS_PORTS = 8_000;
 
     /** The sum over all services. */
     public static final int CLUSTER_REPLICAS = 150_000;

@@ -84,9 +84,21 @@ class RequestLimitsTest {
     }
 
     @Test
+    void theIngressPortsOfAllServicesCountTogether() throws Exception {
+        var file = Files.writeString(folder.resolve("ports.yml"), """
+                services:
+                  a: {image: "app:1", ports: ["10001-15000:10001-15000"]}
+                  b: {image: "app:1", ports: ["20001-25000:20001-25000"]}
+                """);
+
+        assertThat(run("deploy -d --resolve-image never -c " + file + " ports").err())
+                .contains("the cluster would have 10000 ports in ingress mode: the limit is 8000");
+    }
+
+    @Test
     @Timeout(15)
     void aRangeOfAllPortsIsRefusedQuickly() {
         assertThat(run("service create -d --name web -p 1-65535:1-65535 app:1").err())
-                .contains("too many published ports: the limit is 20000");
+                .contains("too many published ports: the limit is 5000");
     }
 }

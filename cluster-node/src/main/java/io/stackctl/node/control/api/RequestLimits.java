@@ -2,13 +2,16 @@ package io.stackctl.node.control.api;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
+import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.SpecLimits;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.DecodeException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** Applies {@link SpecLimits} to the requests of both APIs, before a registry, a node or the control loop works on them. */
 final class RequestLimits {
@@ -22,28 +25,43 @@ final class RequestLimits {
     /** Each requested spec replaces the service of its name, if there is one. */
     static void check(List<ServiceSpec> requested, ClusterState state) throws DecodeException {
         var existing = new HashMap<String, ServiceSpec>();
-        long replicas = 0;
         for (Service service : state.services()) {
             if (!service.removing()) {
-                var spec = state.spec(service);
-                existing.put(service.name(), spec);
-                replicas += SpecLimits.replicas(spec);
+                existing.put(service.name(), state.spec(service));
             }
         }
-        long addedReplicas = 0;
-        int addedServices = 0;
         for (var spec : requested) {
-            var current = Optional.ofNullable(existing.get(spec.name()));
-            refuse(SpecLimits.check(spec, current));
-            addedReplicas += SpecLimits.replicas(spec)
-                    - (long) current.map(SpecLimits::replicas).orElse(0);
-            addedServices += current.isEmpty() ? 1 : 0;
+            refuse(SpecLimits.check(spec, Optional.ofNullable(existing.get(spec.name()))));
         }
-        checkTotal("replicas", replicas, addedReplicas, SpecLimits.CLUSTER_REPLICAS);
-        checkTotal("services", existing.size(), addedServices, SpecLimits.CLUSTER_SERVICES);
+        checkTotal("replicas", SpecLimits.CLUSTER_REPLICAS, SpecLimits::replicas, existing, requested);
+        checkTotal(
+                "ports in ingress mode",
+                SpecLimits.CLUSTER_INGRESS_PORTS,
+                RequestLimits::ingressPorts,
+                existing,
+                requested);
+        checkTotal("services", SpecLimits.CLUSTER_SERVICES, _ -> 1, existing, requested);
     }
 
-    private static void checkTotal(String noun, long present, long added, int limit) throws DecodeException {
+    private static long ingressPorts(ServiceSpec spec) {
+        return spec.ports().stream()
+                .filter(port -> port.mode() == PortSpec.PublishMode.INGRESS)
+                .count();
+    }
+
+    private static void checkTotal(
+            String noun,
+            int limit,
+            ToLongFunction<ServiceSpec> count,
+            Map<String, ServiceSpec> existing,
+            List<ServiceSpec> requested)
+            throws DecodeException {
+        long present = existing.values().stream().mapToLong(count).sum();
+        long added = 0;
+        for (var spec : requested) {
+            var current = existing.get(spec.name());
+            added += count.applyAsLong(spec) - (current == null ? 0 : count.applyAsLong(current));
+        }
         if (added > 0 && present + added > limit) {
             throw new DecodeException("the cluster would have " + (present + added) + " " + noun + ": the limit is "
                     + limit + "; scale down or remove other services first");
