@@ -93,7 +93,7 @@ class ContainmentTest {
                         .doesNotContain(BugPlanter.SECRET);
             }
             var config = ApiSocket.JSON.createObjectNode().put("Name", POISON).put("Data", "eA==");
-            var answer = new ApiSocket(manager.dockerSocket()).post("/v1.44/configs/create", config);
+            var answer = new ApiSocket(manager.dockerSocket()).post("/v1.41/configs/create", config);
             assertThat(answer.status()).isEqualTo(500);
             assertThat(answer.body().toString()).contains("nothing was changed: internal error");
         }
@@ -247,7 +247,7 @@ class ContainmentTest {
         var doctor = follower.ask("doctor");
         assertThat(doctor.code()).isEqualTo(1);
         assertThat(doctor.output()).contains("stack " + stack, "quarantined: internal error while " + activity);
-        assertThat(follower.ask("events", "--since", "1h", "--until", "0s").output())
+        assertThat(follower.ask("events", "--format", "{{.Type}} {{.Event}} {{.Name}}").output())
                 .contains("stack quarantine " + stack);
         assertThat(Files.readString(leader().daemonLog())).contains(summary(stack, activity));
     }
