@@ -136,6 +136,11 @@ public final class BugPlanter implements ClassFileTransformer {
 
     /** Called by the planted code with the value that it is about to return. */
     public static void check(Object result, String site) throws IOException {
+        if (site.equals(Site.ENCODING.name())
+                && !Thread.currentThread().getName().startsWith("session-")) {
+            // The node's agent uses the same encoder for its local state, and only the manager's bugs are contained.
+            return;
+        }
         // A stream, because an interrupt of the daemon's thread would make a channel throw.
         try (var in = new FileInputStream(armed.toFile())) {
             for (var line : new String(in.readAllBytes(), StandardCharsets.UTF_8)

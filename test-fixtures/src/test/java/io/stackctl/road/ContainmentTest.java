@@ -247,7 +247,8 @@ class ContainmentTest {
         var doctor = follower.ask("doctor");
         assertThat(doctor.code()).isEqualTo(1);
         assertThat(doctor.output()).contains("stack " + stack, "quarantined: internal error while " + activity);
-        assertThat(follower.ask("events", "--format", "{{.Type}} {{.Event}} {{.Name}}").output())
+        assertThat(follower.ask("events", "--format", "{{.Type}} {{.Event}} {{.Name}}")
+                        .output())
                 .contains("stack quarantine " + stack);
         assertThat(Files.readString(leader().daemonLog())).contains(summary(stack, activity));
     }
