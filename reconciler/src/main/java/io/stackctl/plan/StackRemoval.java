@@ -125,8 +125,12 @@ public final class StackRemoval {
     }
 
     private Users others() {
+        // By name: an earlier stack of this name may still be stopping, with objects of its own.
         return Users.of(state)
-                .except(service -> ours(service.stack()) || Owners.isRunOf(state, service, stack), stack.id());
+                .except(
+                        service -> Owners.name(state, service.stack()).equals(Optional.of(stack.name()))
+                                || Owners.isRunOf(state, service, stack),
+                        stack.id());
     }
 
     private void refuseIfUsed(Subject subject, List<String> others) {

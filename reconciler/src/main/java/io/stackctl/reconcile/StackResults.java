@@ -106,10 +106,7 @@ final class StackResults {
 
     /** Without a fallback, a failed service returns to its previous spec alone. With one, the whole stack is rolled back instead. */
     private static boolean partlyRolledBack(Release release) {
-        return release.fallback().isEmpty()
-                && release.services()
-                        .anyMatch(service ->
-                                service.progress() instanceof Progress.RolledBack && !release.drives(service));
+        return release.fallback().isEmpty() && release.services().anyMatch(service -> !release.drives(service));
     }
 
     /** The other services of such a release do not hold a successful canary. */

@@ -9,6 +9,7 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -152,26 +153,30 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
      * recreates such a service, but not one that an operator removed.
      */
     public boolean displaced(SpecKey key) {
-        var ports = cluster.spec(key).ports();
-        if (ports.isEmpty() || service(key.service()).isPresent()) {
+        if (service(key.service()).isPresent()) {
             return false;
         }
         var name = cluster.spec(key).name();
+        var ports = new ArrayList<>(cluster.spec(key).ports());
         var before = fallback().orElseThrow();
         for (var next : stack.revisions()) {
             if (next.number() <= before.number()) {
                 continue;
             }
-            if (next.services().values().stream()
-                    .noneMatch(other -> cluster.spec(other).name().equals(name))) {
+            var same = next.services().values().stream()
+                    .map(cluster::spec)
+                    .filter(other -> other.name().equals(name))
+                    .findFirst();
+            if (same.isEmpty()) {
                 var earlier = before.services().values();
                 // With --keep, the revision that took the port may be gone.
-                return next.number() > before.number() + 1
+                return (next.number() > before.number() + 1 && !ports.isEmpty())
                         || next.services().values().stream()
                                 .filter(other -> !earlier.contains(other))
                                 .flatMap(other -> cluster.spec(other).ports().stream())
                                 .anyMatch(taken -> ports.stream().anyMatch(taken::overlaps));
             }
+            ports.addAll(same.get().ports());
             before = next;
         }
         return false;

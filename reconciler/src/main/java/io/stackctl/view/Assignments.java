@@ -8,10 +8,13 @@ import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.FileReference;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What a node is told of one task, and of one network. */
 final class Assignments {
@@ -21,12 +24,12 @@ final class Assignments {
         var spec = state.spec(task.spec());
         var files = new ArrayList<AssignedFile>();
         for (var reference : spec.container().secrets()) {
-            secret(state, reference)
+            secret(state, reference, task)
                     .ifPresent(secret ->
                             files.add(file(AssignedFile.Kind.SECRET, secret.id().value(), reference)));
         }
         for (var reference : spec.container().configs()) {
-            config(state, reference)
+            config(state, reference, task)
                     .ifPresent(config ->
                             files.add(file(AssignedFile.Kind.CONFIG, config.id().value(), reference)));
         }
@@ -67,26 +70,39 @@ final class Assignments {
         return new AssignedFile(new AssignedFile.ContentKey(kind, id), reference);
     }
 
-    private static Optional<StoredSecret> secret(ClusterState state, FileReference reference) {
+    private static Optional<StoredSecret> secret(ClusterState state, FileReference reference, Task task) {
         return pinned(
-                state.secrets().values().toList(),
-                StoredSecret::name,
+                newestFor(
+                        task,
+                        state.secrets().values().filter(secret -> secret.name().equals(reference.name())),
+                        StoredSecret::createdAt),
                 secret -> secret.version().value(),
                 reference);
     }
 
-    private static Optional<StoredConfig> config(ClusterState state, FileReference reference) {
+    private static Optional<StoredConfig> config(ClusterState state, FileReference reference, Task task) {
         return pinned(
-                state.configs().values().toList(),
-                StoredConfig::name,
+                newestFor(
+                        task,
+                        state.configs().values().filter(config -> config.name().equals(reference.name())),
+                        StoredConfig::createdAt),
                 config -> config.version().value(),
                 reference);
     }
 
-    private static <T> Optional<T> pinned(
-            List<T> stored, Function<T, String> name, Function<T, String> version, FileReference reference) {
+    /**
+     * A stack that is deployed while its predecessor is being removed has contents of the same name and version. Each task must get its own stack's,
+     * because the others disappear: so those that existed when the task was created come first, the newest of them before the others.
+     */
+    private static <T> List<T> newestFor(Task task, Stream<T> named, Function<T, Instant> createdAt) {
+        return named.sorted(
+                        Comparator.comparing((T item) -> createdAt.apply(item).isAfter(task.createdAt()))
+                                .thenComparing(createdAt, Comparator.reverseOrder()))
+                .toList();
+    }
+
+    private static <T> Optional<T> pinned(List<T> stored, Function<T, String> version, FileReference reference) {
         return stored.stream()
-                .filter(item -> name.apply(item).equals(reference.name()))
                 .filter(item -> reference
                         .version()
                         .map(v -> v.value().equals(version.apply(item)))

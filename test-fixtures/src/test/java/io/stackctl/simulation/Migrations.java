@@ -5,6 +5,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.StackPlan;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -16,12 +17,15 @@ final class Migrations {
     private final SortedMap<String, ServiceFile> pending = new TreeMap<>();
     private final SortedMap<String, String> dependencies = new TreeMap<>();
 
+    private Instant since = Instant.EPOCH;
+
     Migrations(World world) {
         this.world = world;
     }
 
     void expect(StackFile file, StackPlan plan) {
         clear();
+        since = world.now;
         file.byFullName().forEach((name, wanted) -> {
             boolean hasImage = world.service(name)
                     .filter(service -> image(service).equals(wanted.image))
@@ -49,6 +53,7 @@ final class Migrations {
         for (var task : world.tasks()) {
             var spec = world.state.spec(task.spec());
             if (task.desired() == Desired.COMPLETE
+                    && !task.createdAt().isBefore(since)
                     && !spec.container().command().arguments().isEmpty()) {
                 for (var name : List.copyOf(pending.keySet())) {
                     if (Objects.requireNonNull(pending.get(name))

@@ -2,6 +2,7 @@ package io.stackctl.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.node.net.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("simulation")
 class OperatorTest {
     private static final int SHOWN = 30;
+    private static final int MESSAGE_LENGTH = 2_000;
 
     @Test
     @Timeout(value = 4, unit = TimeUnit.HOURS)
@@ -105,7 +107,7 @@ class OperatorTest {
                     entry.getKey(),
                     seed,
                     failure(seed, script, new Coverage())
-                            .map(Throwable::getMessage)
+                            .map(e -> Strings.atMost(String.valueOf(e.getMessage()), MESSAGE_LENGTH))
                             .orElse(""));
             script.forEach(command -> System.out.println("    " + command));
         });

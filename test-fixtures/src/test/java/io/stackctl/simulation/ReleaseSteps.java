@@ -42,6 +42,7 @@ final class ReleaseSteps {
             case "replicas" -> service.replicas = Integer.parseInt(option[1]);
             case "pre-deploy" -> service.preDeploy = option[1];
             case "depends_on" -> service.dependsOn = option[1];
+            case "secret" -> service.ownSecret = true;
             case "externals" -> service.externals = true;
             case "reserves" -> service.reserves = true;
             default -> service.kind = ServiceFile.Kind.valueOf(option[0]);

@@ -5,11 +5,13 @@ import static io.stackctl.simulation.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.release.ReleaseState;
+import io.stackctl.view.Pictures;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -245,6 +247,28 @@ class ReleaseTest {
         steps.scenario.comesToRest();
 
         assertThat(steps.world.state.stacks().isEmpty()).isTrue();
+    }
+
+    @Test
+    void aStackThatIsDeployedAndRemovedBesideItsPredecessorUsesItsOwnSecret() {
+        steps.deploy("web good:1 secret");
+        steps.accepted(new OperatorCommand.RemoveStack("a", false));
+        steps.begin("web good:1 secret");
+        var state = steps.world.state;
+        var web = steps.world.service("a_web").orElseThrow();
+        var own = state.secrets()
+                .values()
+                .filter(secret -> secret.stack().equals(web.stack()))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(state.stacks().size()).isEqualTo(2);
+        assertThat(Pictures.of(state).picture(new NodeId("n0")).tasks().values())
+                .filteredOn(task -> task.key().service().equals(web.id()))
+                .isNotEmpty()
+                .allSatisfy(task -> assertThat(task.files().getFirst().content().id())
+                        .isEqualTo(own.id().value()));
+        steps.accepted(new OperatorCommand.RemoveStack("a", false));
     }
 
     @Test

@@ -369,7 +369,7 @@ final class StackModel implements Invariant {
                         .flatMap(OperatorCommand.Deploy::onFailure)
                         .equals(Optional.of(StackRevision.OnFailure.ROLLBACK))
                 && waiting.expected().changed();
-        if (!promised || why.contains("while rolling back")) {
+        if (!promised || why.contains("while rolling back") || why.contains("rollback paused")) {
             return;
         }
         var good = Objects.requireNonNull(files.get(converged)).byFullName();
