@@ -1,4 +1,5 @@
 package io.stackctl.plan;
+import io.stackctl.release.Scaling;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;

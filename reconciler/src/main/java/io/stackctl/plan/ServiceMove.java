@@ -1,5 +1,7 @@
 package io.stackctl.plan;
 
+import io.stackctl.release.Scaling;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ClusterState;
@@ -66,7 +68,12 @@ record ServiceMove(ClusterState state, boolean deploys, Optional<CanarySize> can
             case Progress.Paused paused when !replaces && paused.asked() && !deploys -> paused;
             case Progress _ -> rolling(wanted);
         };
-        var moved = live.moved(next, progress, now)
+        // A previous spec that differs only in its replica count would undo the scaling in a rollback.
+boolean scaledSince = live.previous()
+        .flatMap(version -> state.specs().get(new SpecKey(live.id(), version)))
+        .filter(previous -> Scaling.only(previous, running))
+        .isPresent();
+var moved = (scaledSince ? live.withPrevious(live.version()) : live).moved(next, progress, now)
                 .withPorts(ServicePlanner.ports(live, running, wanted))
                 .withCanary(canary(live, wanted, replaces));
         return starts(live) ? started(moved, wanted) : moved;

@@ -1,4 +1,5 @@
 package io.stackctl.plan;
+import io.stackctl.release.Scaling;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
@@ -94,13 +95,7 @@ final class ServicePlanner {
     private Service withScaledPrevious(Service live, ServiceSpec running, ServiceSpec wanted) {
         boolean updating = live.progress() instanceof Progress.Rolling || live.progress() instanceof Progress.Paused;
         var previous = live.previous().flatMap(version -> draft.state().specs().get(new SpecKey(live.id(), version)));
-        if (!updating || previous.isEmpty()) {
-            return live;
-        }
-        if (Scaling.only(previous.get(), running)) {
-            return live.withPrevious(live.version());
-        }
-        if (!Scaling.only(running, wanted)) {
+        if (!updating || previous.isEmpty() || !Scaling.only(running, wanted) || Scaling.only(previous.get(), running)) {
             return live;
         }
         var version = draft.nextVersion(live);

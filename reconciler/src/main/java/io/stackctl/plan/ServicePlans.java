@@ -1,4 +1,5 @@
 package io.stackctl.plan;
+import io.stackctl.release.Scaling;
 
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;

@@ -1,5 +1,6 @@
 package io.stackctl.reconcile;
 
+import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
@@ -52,8 +53,13 @@ final class StackResults {
                 replaced(release, release.revision().with(StackRevision.Result.FAILED)));
     }
 
-    private static void undo(Draft draft, Release release) {
-        switch (ReleaseUndo.automatic(release, draft.now(), draft.ids(), draft.nextBirth())) {
+    /** For rollouts that begin in the last stage: no task that this tick created is theirs. */
+static Birth afterThisTick(Draft draft) {
+    return new Birth(draft.revision(), Integer.MAX_VALUE);
+}
+
+private static void undo(Draft draft, Release release) {
+        switch (ReleaseUndo.automatic(release, draft.now(), draft.ids(), afterThisTick(draft))) {
             case Planned.Accepted(var plan) -> draft.put(plan.changes());
             case Planned.Refused(var reasons) -> {
                 var changes = new ArrayList<Change>();

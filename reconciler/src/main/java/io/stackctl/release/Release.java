@@ -85,7 +85,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                         .filter(key -> key.equals(service.spec())
                                 || (!revision.waits()
                                         && changes(service.id())
-                                        && cluster.spec(service).keepsTasksOf(cluster.spec(key))))
+                                        && Scaling.only(cluster.spec(key), cluster.spec(service))))
                         .isPresent();
     }
 

@@ -1,5 +1,11 @@
 package io.stackctl.simulation;
 
+import java.util.ArrayList;
+import io.stackctl.cluster.Change;
+import io.stackctl.event.ClusterEvent;
+import io.stackctl.event.ClusterEvents;
+import io.stackctl.cluster.ClusterState;
+import java.util.List;
 import static io.stackctl.simulation.ReleaseSteps.deploy;
 import static io.stackctl.simulation.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -272,6 +278,26 @@ class ReleaseTest {
     }
 
     @Test
+void eventsReportTheFailureBeforeItsRollback() {
+    steps.deploy("web good:1");
+    var events = new ArrayList<String>();
+    steps.world.invariants.add(new Invariant() {
+        private ClusterState before = steps.world.state;
+
+        @Override
+        public void committed(World world, List<Change> changes) {
+            ClusterEvents.of(before, world.state, world.now, changes).stream()
+                    .filter(event -> event.type() == ClusterEvent.Kind.STACK)
+                    .forEach(event -> events.add(event.action()));
+            before = world.state;
+        }
+    });
+    steps.deploy("web broken:2");
+
+    assertThat(events).containsExactly("deploy", "failed", "deploy", "settled");
+}
+
+@Test
     void aScheduleWithSeveralReplicasGetsAWarning() {
         var deployed = new Handlers(steps.world).deploy(deploy(file("a", "report good:1 SCHEDULED"), 0));
 

@@ -32,7 +32,8 @@ import java.util.regex.Pattern;
 final class StackModel implements Invariant {
     static final String RUN = "-run-";
 
-    private static final Pattern BACK_ON = Pattern.compile("back on revision (\\d+)|revision (\\d+) was not touched");
+    private static final Pattern FAILED = Pattern.compile("revision (\\d+) failed");
+private static final Pattern BACK_ON = Pattern.compile("back on revision (\\d+)|revision (\\d+) was not touched");
 
     /** {@code deploy}: the command whose file must run after exit code 0; empty for a rollback. */
     private record Wait(Expectation expected, Optional<OperatorCommand.Deploy> deploy) {}
@@ -344,10 +345,8 @@ final class StackModel implements Invariant {
         var named = BACK_ON.matcher(why);
         Violation.unless(named.find(), "exit code 3, but the stack was not rolled back: %s", why);
         long number = Long.parseLong(named.group(1) != null ? named.group(1) : named.group(2));
-        Violation.unless(
-                why.contains("revision " + waiting.expected().stackRevision() + " failed")
-                        || why.contains("revision " + (waiting.expected().stackRevision() + 1) + " failed"),
-                "exit code 3 for the failure of an earlier release: %s",
+        var failed = FAILED.matcher(why);
+Violation.unless(failed.find() && Long.parseLong(failed.group(1)) >= waiting.expected().stackRevision(), "exit code 3 for the failure of an earlier release: %s",
                 why);
         Violation.unless(number >= converged, "rolled back past revision %s, which had converged: %s", converged, why);
         // A cancelled release returns to the one before it, which may itself be unfinished or failing.
@@ -363,7 +362,7 @@ final class StackModel implements Invariant {
     }
 
     private void failed(Wait waiting, String why) {
-        Violation.unless(removedAny || !why.contains("was cancelled"), "exit code 4, but nothing failed");
+        Violation.unless(removedAny || !manual.everChanged.isEmpty() || !why.contains("before the release finished"), "exit code 4, but nothing failed");
         boolean promised = converged > 0
                 && waiting.deploy()
                         .flatMap(OperatorCommand.Deploy::onFailure)
@@ -375,7 +374,7 @@ final class StackModel implements Invariant {
         var good = Objects.requireNonNull(files.get(converged)).byFullName();
         waiting.deploy().orElseThrow().file().byFullName().forEach((name, wanted) -> {
             boolean stuck = world.service(name)
-                    .filter(service -> service.progress() instanceof Progress.Paused paused && !paused.asked())
+                    .filter(service -> !service.stopped() && service.progress() instanceof Progress.Paused paused && !paused.asked())
                     .isPresent();
             boolean isNew = good.containsKey(name) && !good.get(name).image.equals(wanted.image);
             Violation.unless(

@@ -122,7 +122,7 @@ public sealed interface Verdict {
                 .flatMap(service -> why(service).stream())
                 .toList();
         return reasons.isEmpty()
-                ? "the release was cancelled; see stackctl history " + status.name()
+                ? "a service was removed or rolled back before the release finished"
                 : String.join("; ", reasons);
     }
 
