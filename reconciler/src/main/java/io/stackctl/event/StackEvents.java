@@ -27,11 +27,17 @@ final class StackEvents {
         var revision = stack.current().get();
         var old = was.flatMap(Stack::current).filter(before -> before.number() == revision.number());
         if (old.isEmpty()) {
-// A failure and the revision that undoes it are one transaction.
-was.flatMap(Stack::current)
-        .filter(before -> before.result() != StackRevision.Result.FAILED)
-        .filter(before -> stack.revisions().stream().anyMatch(now -> now.number() == before.number() && now.result() == StackRevision.Result.FAILED))
-        .ifPresent(failed -> tell(events, stack, ClusterEvents.word(StackRevision.Result.FAILED), "revision " + failed.number()));
+            // A failure and the revision that undoes it are one transaction.
+            was.flatMap(Stack::current)
+                    .filter(before -> before.result() != StackRevision.Result.FAILED)
+                    .filter(before -> stack.revisions().stream()
+                            .anyMatch(now ->
+                                    now.number() == before.number() && now.result() == StackRevision.Result.FAILED))
+                    .ifPresent(failed -> tell(
+                            events,
+                            stack,
+                            ClusterEvents.word(StackRevision.Result.FAILED),
+                            "revision " + failed.number()));
             tell(events, stack, "deploy", deployed(revision));
         }
         boolean ended = old.isEmpty() || old.get().result() != revision.result();

@@ -1,5 +1,4 @@
 package io.stackctl.plan;
-import io.stackctl.release.Scaling;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
@@ -7,6 +6,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
+import io.stackctl.release.Scaling;
 import io.stackctl.release.Transition;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;

@@ -1,5 +1,4 @@
 package io.stackctl.plan;
-import io.stackctl.release.Scaling;
 
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
@@ -9,6 +8,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.release.Release;
+import io.stackctl.release.Scaling;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.Comparator;

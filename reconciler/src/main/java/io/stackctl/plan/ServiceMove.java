@@ -1,13 +1,13 @@
 package io.stackctl.plan;
 
-import io.stackctl.release.Scaling;
-import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.release.Scaling;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.Optional;
@@ -69,11 +69,12 @@ record ServiceMove(ClusterState state, boolean deploys, Optional<CanarySize> can
             case Progress _ -> rolling(wanted);
         };
         // A previous spec that differs only in its replica count would undo the scaling in a rollback.
-boolean scaledSince = live.previous()
-        .flatMap(version -> state.specs().get(new SpecKey(live.id(), version)))
-        .filter(previous -> Scaling.only(previous, running))
-        .isPresent();
-var moved = (scaledSince ? live.withPrevious(live.version()) : live).moved(next, progress, now)
+        boolean scaledSince = live.previous()
+                .flatMap(version -> state.specs().get(new SpecKey(live.id(), version)))
+                .filter(previous -> Scaling.only(previous, running))
+                .isPresent();
+        var moved = (scaledSince ? live.withPrevious(live.version()) : live)
+                .moved(next, progress, now)
                 .withPorts(ServicePlanner.ports(live, running, wanted))
                 .withCanary(canary(live, wanted, replaces));
         return starts(live) ? started(moved, wanted) : moved;

@@ -1,11 +1,11 @@
 package io.stackctl.plan;
-import io.stackctl.release.Scaling;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
+import io.stackctl.release.Scaling;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -95,7 +95,10 @@ final class ServicePlanner {
     private Service withScaledPrevious(Service live, ServiceSpec running, ServiceSpec wanted) {
         boolean updating = live.progress() instanceof Progress.Rolling || live.progress() instanceof Progress.Paused;
         var previous = live.previous().flatMap(version -> draft.state().specs().get(new SpecKey(live.id(), version)));
-        if (!updating || previous.isEmpty() || !Scaling.only(running, wanted) || Scaling.only(previous.get(), running)) {
+        if (!updating
+                || previous.isEmpty()
+                || !Scaling.only(running, wanted)
+                || Scaling.only(previous.get(), running)) {
             return live;
         }
         var version = draft.nextVersion(live);

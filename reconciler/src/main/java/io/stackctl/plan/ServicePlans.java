@@ -1,5 +1,4 @@
 package io.stackctl.plan;
-import io.stackctl.release.Scaling;
 
 import io.stackctl.cluster.Birth;
 import io.stackctl.cluster.Change;
@@ -10,6 +9,7 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.StackId;
 import io.stackctl.release.Release;
+import io.stackctl.release.Scaling;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;

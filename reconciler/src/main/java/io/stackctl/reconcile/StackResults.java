@@ -54,11 +54,11 @@ final class StackResults {
     }
 
     /** For rollouts that begin in the last stage: no task that this tick created is theirs. */
-static Birth afterThisTick(Draft draft) {
-    return new Birth(draft.revision(), Integer.MAX_VALUE);
-}
+    static Birth afterThisTick(Draft draft) {
+        return new Birth(draft.revision(), Integer.MAX_VALUE);
+    }
 
-private static void undo(Draft draft, Release release) {
+    private static void undo(Draft draft, Release release) {
         switch (ReleaseUndo.automatic(release, draft.now(), draft.ids(), afterThisTick(draft))) {
             case Planned.Accepted(var plan) -> draft.put(plan.changes());
             case Planned.Refused(var reasons) -> {

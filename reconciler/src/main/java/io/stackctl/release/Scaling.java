@@ -1,6 +1,7 @@
 package io.stackctl.release;
 
 import io.stackctl.spec.ServiceSpec;
+
 /** Tells a change of the replica count from other changes. */
 public final class Scaling {
     private Scaling() {}
@@ -8,6 +9,7 @@ public final class Scaling {
     /** Whether the specs are the same apart from their replica counts, and from what a registry reported about the image's platforms. */
     public static boolean only(ServiceSpec before, ServiceSpec after) {
         var placement = after.placement().withImagePlatforms(before.placement().imagePlatforms());
-        return before.mode().getClass().equals(after.mode().getClass()) && before.equals(after.withMode(before.mode()).withPlacement(placement));
+        return before.mode().getClass().equals(after.mode().getClass())
+                && before.equals(after.withMode(before.mode()).withPlacement(placement));
     }
 }

@@ -37,10 +37,10 @@ final class ManualChanges {
     }
 
     void check(World world) {
-// A service that a release pruned takes its manual changes with it.
-stopped.removeIf(name -> world.service(name).isEmpty());
-replicas.keySet().removeIf(name -> world.service(name).isEmpty());
-images.keySet().removeIf(name -> world.service(name).isEmpty());
+        // A service that a release pruned takes its manual changes with it.
+        stopped.removeIf(name -> world.service(name).isEmpty());
+        replicas.keySet().removeIf(name -> world.service(name).isEmpty());
+        images.keySet().removeIf(name -> world.service(name).isEmpty());
         for (var name : removed) {
             Violation.unless(
                     world.service(name).filter(service -> !service.preDeploy()).isEmpty(),

@@ -65,8 +65,14 @@ final class Migrations {
             }
         }
         // A service that rolls a manual update back returns to an image that it has run before.
-pending.keySet().removeIf(name -> world.service(name).filter(service -> !service.preDeploy() && service.previous().isEmpty() && service.updatedAt().isAfter(since) && service.createdAt().isBefore(since)).isPresent());
-pending.forEach((name, wanted) -> Violation.unless(
+        pending.keySet()
+                .removeIf(name -> world.service(name)
+                        .filter(service -> !service.preDeploy()
+                                && service.previous().isEmpty()
+                                && service.updatedAt().isAfter(since)
+                                && service.createdAt().isBefore(since))
+                        .isPresent());
+        pending.forEach((name, wanted) -> Violation.unless(
                 world.service(name)
                         .filter(service ->
                                 !service.preDeploy() && image(service).equals(wanted.image))

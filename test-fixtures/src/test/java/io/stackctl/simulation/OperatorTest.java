@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("simulation")
 class OperatorTest {
-    private static final int SHOWN = 30;
+    private static final int SEEDS = 5_000;
+private static final int SHOWN = 30;
     private static final int MESSAGE_LENGTH = 2_000;
 
     @Test
@@ -29,8 +30,7 @@ class OperatorTest {
     void everyOperationAtAnyMomentKeepsItsPromises() {
         var coverage = new Coverage();
         var failures = new ConcurrentSkipListMap<Long, String>();
-        SimulationTest.seeds()
-                .parallel()
+        SimulationTest.seeds(SEEDS).parallel()
                 .forEach(seed ->
                         failure(seed, OperatorScript.of(seed), coverage).ifPresent(e -> failures.put(seed, kind(e))));
 
@@ -39,7 +39,7 @@ class OperatorTest {
         assertThat(failures.keySet().stream().limit(SHOWN))
                 .as("failing seeds, each replays with -Dsimulation.seed=N")
                 .isEmpty();
-        if (SimulationTest.seeds().count() >= 1_000) {
+        if (SimulationTest.seeds(SEEDS).count() >= 1_000) {
             for (var command : OperatorCommand.class.getPermittedSubclasses()) {
                 assertThat(coverage.counted()).containsKey(command.getSimpleName());
             }

@@ -1,23 +1,23 @@
 package io.stackctl.simulation;
 
-import java.util.ArrayList;
-import io.stackctl.cluster.Change;
-import io.stackctl.event.ClusterEvent;
-import io.stackctl.event.ClusterEvents;
-import io.stackctl.cluster.ClusterState;
-import java.util.List;
 import static io.stackctl.simulation.ReleaseSteps.deploy;
 import static io.stackctl.simulation.ReleaseSteps.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.event.ClusterEvent;
+import io.stackctl.event.ClusterEvents;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.release.ReleaseState;
 import io.stackctl.view.Pictures;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -278,26 +278,26 @@ class ReleaseTest {
     }
 
     @Test
-void eventsReportTheFailureBeforeItsRollback() {
-    steps.deploy("web good:1");
-    var events = new ArrayList<String>();
-    steps.world.invariants.add(new Invariant() {
-        private ClusterState before = steps.world.state;
+    void eventsReportTheFailureBeforeItsRollback() {
+        steps.deploy("web good:1");
+        var events = new ArrayList<String>();
+        steps.world.invariants.add(new Invariant() {
+            private ClusterState before = steps.world.state;
 
-        @Override
-        public void committed(World world, List<Change> changes) {
-            ClusterEvents.of(before, world.state, world.now, changes).stream()
-                    .filter(event -> event.type() == ClusterEvent.Kind.STACK)
-                    .forEach(event -> events.add(event.action()));
-            before = world.state;
-        }
-    });
-    steps.deploy("web broken:2");
+            @Override
+            public void committed(World world, List<Change> changes) {
+                ClusterEvents.of(before, world.state, world.now, changes).stream()
+                        .filter(event -> event.type() == ClusterEvent.Kind.STACK)
+                        .forEach(event -> events.add(event.action()));
+                before = world.state;
+            }
+        });
+        steps.deploy("web broken:2");
 
-    assertThat(events).containsExactly("deploy", "failed", "deploy", "settled");
-}
+        assertThat(events).containsExactly("deploy", "failed", "deploy", "settled");
+    }
 
-@Test
+    @Test
     void aScheduleWithSeveralReplicasGetsAWarning() {
         var deployed = new Handlers(steps.world).deploy(deploy(file("a", "report good:1 SCHEDULED"), 0));
 

@@ -22,7 +22,7 @@ class SimulationTest {
     void whateverHappensEveryPromiseHolds() {
         var coverage = new Coverage();
         var failures = new ConcurrentSkipListMap<Long, Throwable>();
-        seeds().parallel().forEach(seed -> {
+        seeds(20_000).parallel().forEach(seed -> {
             try {
                 Scenario.run(seed, coverage, Optional.empty());
                 if (seed % 2 == 0) {
@@ -56,11 +56,12 @@ class SimulationTest {
         });
     }
 
-    static LongStream seeds() {
+    /** {@code usual}: how many, unless a property says otherwise. */
+static LongStream seeds(long usual) {
         var one = Optional.ofNullable(Long.getLong("simulation.seed"));
         long first = Long.getLong("simulation.first", 0);
         return one.map(LongStream::of)
-                .orElseGet(() -> LongStream.range(first, first + Long.getLong("simulation.seeds", 20_000)));
+                .orElseGet(() -> LongStream.range(first, first + Long.getLong("simulation.seeds", usual)));
     }
 
     private static void report(ConcurrentSkipListMap<Long, Throwable> failures) {

@@ -33,7 +33,7 @@ final class StackModel implements Invariant {
     static final String RUN = "-run-";
 
     private static final Pattern FAILED = Pattern.compile("revision (\\d+) failed");
-private static final Pattern BACK_ON = Pattern.compile("back on revision (\\d+)|revision (\\d+) was not touched");
+    private static final Pattern BACK_ON = Pattern.compile("back on revision (\\d+)|revision (\\d+) was not touched");
 
     /** {@code deploy}: the command whose file must run after exit code 0; empty for a rollback. */
     private record Wait(Expectation expected, Optional<OperatorCommand.Deploy> deploy) {}
@@ -346,7 +346,10 @@ private static final Pattern BACK_ON = Pattern.compile("back on revision (\\d+)|
         Violation.unless(named.find(), "exit code 3, but the stack was not rolled back: %s", why);
         long number = Long.parseLong(named.group(1) != null ? named.group(1) : named.group(2));
         var failed = FAILED.matcher(why);
-Violation.unless(failed.find() && Long.parseLong(failed.group(1)) >= waiting.expected().stackRevision(), "exit code 3 for the failure of an earlier release: %s",
+        Violation.unless(
+                failed.find()
+                        && Long.parseLong(failed.group(1)) >= waiting.expected().stackRevision(),
+                "exit code 3 for the failure of an earlier release: %s",
                 why);
         Violation.unless(number >= converged, "rolled back past revision %s, which had converged: %s", converged, why);
         // A cancelled release returns to the one before it, which may itself be unfinished or failing.
@@ -362,7 +365,9 @@ Violation.unless(failed.find() && Long.parseLong(failed.group(1)) >= waiting.exp
     }
 
     private void failed(Wait waiting, String why) {
-        Violation.unless(removedAny || !manual.everChanged.isEmpty() || !why.contains("before the release finished"), "exit code 4, but nothing failed");
+        Violation.unless(
+                removedAny || !manual.everChanged.isEmpty() || !why.contains("before the release finished"),
+                "exit code 4, but nothing failed");
         boolean promised = converged > 0
                 && waiting.deploy()
                         .flatMap(OperatorCommand.Deploy::onFailure)
@@ -374,7 +379,9 @@ Violation.unless(failed.find() && Long.parseLong(failed.group(1)) >= waiting.exp
         var good = Objects.requireNonNull(files.get(converged)).byFullName();
         waiting.deploy().orElseThrow().file().byFullName().forEach((name, wanted) -> {
             boolean stuck = world.service(name)
-                    .filter(service -> !service.stopped() && service.progress() instanceof Progress.Paused paused && !paused.asked())
+                    .filter(service -> !service.stopped()
+                            && service.progress() instanceof Progress.Paused paused
+                            && !paused.asked())
                     .isPresent();
             boolean isNew = good.containsKey(name) && !good.get(name).image.equals(wanted.image);
             Violation.unless(
