@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("simulation")
 class OperatorTest {
     private static final int SEEDS = 5_000;
-private static final int SHOWN = 30;
+    private static final int SHOWN = 30;
     private static final int MESSAGE_LENGTH = 2_000;
 
     @Test
@@ -30,7 +30,8 @@ private static final int SHOWN = 30;
     void everyOperationAtAnyMomentKeepsItsPromises() {
         var coverage = new Coverage();
         var failures = new ConcurrentSkipListMap<Long, String>();
-        SimulationTest.seeds(SEEDS).parallel()
+        SimulationTest.seeds(SEEDS)
+                .parallel()
                 .forEach(seed ->
                         failure(seed, OperatorScript.of(seed), coverage).ifPresent(e -> failures.put(seed, kind(e))));
 

@@ -57,7 +57,7 @@ class SimulationTest {
     }
 
     /** {@code usual}: how many, unless a property says otherwise. */
-static LongStream seeds(long usual) {
+    static LongStream seeds(long usual) {
         var one = Optional.ofNullable(Long.getLong("simulation.seed"));
         long first = Long.getLong("simulation.first", 0);
         return one.map(LongStream::of)

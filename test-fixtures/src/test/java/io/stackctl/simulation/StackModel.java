@@ -45,6 +45,7 @@ final class StackModel implements Invariant {
     private final String stack;
     private final ManualChanges manual = new ManualChanges();
     private final Migrations migrations;
+    private final RunningServices running;
     private final SortedMap<Long, StackFile> files = new TreeMap<>();
     private Optional<Wait> wait = Optional.empty();
     private Optional<OperatorCommand.Deploy> canary = Optional.empty();
@@ -58,6 +59,7 @@ final class StackModel implements Invariant {
         this.world = world;
         this.stack = stack;
         this.migrations = new Migrations(world);
+        this.running = new RunningServices(world, stack);
     }
 
     void deployed(OperatorCommand.Deploy deploy, StackPlan plan) {
@@ -280,12 +282,12 @@ final class StackModel implements Invariant {
 
     private void converged(OperatorCommand.Deploy deploy, long revision) {
         fileRuns(deploy.file());
-        for (var service : services()) {
+        for (var service : running.services()) {
             Violation.unless(
                     !deploy.prune() || deploy.file().byFullName().containsKey(service.name()),
                     "exit code 0, but %s was not pruned",
                     service.name());
-            tasksAreCurrent(service);
+            running.tasksAreCurrent(service);
         }
         var result = StackPhase.find(world.state, stack, false)
                 .flatMap(Stack::current)
@@ -297,48 +299,16 @@ final class StackModel implements Invariant {
 
     private void fileRuns(StackFile file) {
         file.byFullName().forEach((name, wanted) -> {
-            if (!manual.removed.contains(name) && !matches(name, wanted)) {
+            if (!manual.removed.contains(name) && !running.matches(name, wanted)) {
                 var image = manual.images.get(name);
                 boolean changedSince = image != null || manual.replicas.containsKey(name);
                 Violation.unless(
-                        changedSince && runs(name, image == null ? wanted.image : image),
+                        changedSince && running.runs(name, image == null ? wanted.image : image),
                         "exit code 0, but %s does not run %s",
                         name,
                         wanted);
             }
         });
-    }
-
-    private boolean runs(String name, String image) {
-        return world.service(name)
-                .filter(service -> world.state.spec(service).container().image().equals(image))
-                .isPresent();
-    }
-
-    private boolean matches(String name, ServiceFile wanted) {
-        return runs(name, wanted.image)
-                && world.service(name)
-                        .map(world.state::spec)
-                        .filter(spec ->
-                                !(spec.mode() instanceof Mode.Replicated(int replicas)) || replicas == wanted.replicas)
-                        .filter(spec -> spec.ports().stream()
-                                        .mapToInt(port -> port.published().orElseThrow())
-                                        .sum()
-                                == wanted.port)
-                        .isPresent();
-    }
-
-    private void tasksAreCurrent(Service service) {
-        var spec = world.state.spec(service);
-        if (spec.mode() instanceof Mode.Replicated) {
-            for (var task : world.state.tasks().of(service.id())) {
-                boolean fills = task.staying() && task.alive();
-                Violation.unless(
-                        !fills || spec.keepsTasksOf(world.state.spec(task.spec())),
-                        "exit code 0, but %s has a task of another version",
-                        service.name());
-            }
-        }
     }
 
     private void rolledBack(Wait waiting, String why) {
@@ -358,7 +328,7 @@ final class StackModel implements Invariant {
                 .filter(_ -> !unfinished)
                 .ifPresent(file -> file.byFullName()
                         .forEach((name, wanted) -> Violation.unless(
-                                manual.everChanged.contains(name) || matches(name, wanted),
+                                manual.everChanged.contains(name) || running.matches(name, wanted),
                                 "exit code 3, but %s does not run %s",
                                 name,
                                 wanted)));
@@ -385,21 +355,10 @@ final class StackModel implements Invariant {
                     .isPresent();
             boolean isNew = good.containsKey(name) && !good.get(name).image.equals(wanted.image);
             Violation.unless(
-                    !(stuck && isNew && runs(name, wanted.image) && !Images.good(Images.name(wanted.image))),
+                    !(stuck && isNew && running.runs(name, wanted.image) && !Images.good(Images.name(wanted.image))),
                     "--on-failure rollback did not roll %s back: %s",
                     name,
                     why);
         });
-    }
-
-    private List<Service> services() {
-        return world.state
-                .services()
-                .values()
-                .filter(service -> !service.removing()
-                        && !service.preDeploy()
-                        && service.name().startsWith(stack + "_")
-                        && !service.name().contains(RUN))
-                .toList();
     }
 }

@@ -1,0 +1,50 @@
+package io.stackctl.simulation;
+
+import java.util.List;
+import io.stackctl.spec.Mode;
+import io.stackctl.cluster.Service;
+/** Compares the services of one stack with what a file asks for. */
+record RunningServices(World world, String stack) {
+    boolean runs(String name, String image) {
+        return world.service(name)
+                .filter(service -> world.state.spec(service).container().image().equals(image))
+                .isPresent();
+    }
+
+    boolean matches(String name, ServiceFile wanted) {
+        return runs(name, wanted.image)
+                && world.service(name)
+                        .map(world.state::spec)
+                        .filter(spec ->
+                                !(spec.mode() instanceof Mode.Replicated(int replicas)) || replicas == wanted.replicas)
+                        .filter(spec -> spec.ports().stream()
+                                        .mapToInt(port -> port.published().orElseThrow())
+                                        .sum()
+                                == wanted.port)
+                        .isPresent();
+    }
+
+    void tasksAreCurrent(Service service) {
+        var spec = world.state.spec(service);
+        if (spec.mode() instanceof Mode.Replicated) {
+            for (var task : world.state.tasks().of(service.id())) {
+                boolean fills = task.staying() && task.alive();
+                Violation.unless(
+                        !fills || spec.keepsTasksOf(world.state.spec(task.spec())),
+                        "exit code 0, but %s has a task of another version",
+                        service.name());
+            }
+        }
+    }
+
+    List<Service> services() {
+        return world.state
+                .services()
+                .values()
+                .filter(service -> !service.removing()
+                        && !service.preDeploy()
+                        && service.name().startsWith(stack + "_")
+                        && !service.name().contains(StackModel.RUN))
+                .toList();
+    }
+}
