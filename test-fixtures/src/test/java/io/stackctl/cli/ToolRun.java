@@ -25,6 +25,13 @@ public record ToolRun(int code, String out, String err) {
         return run(Map.of("USER", "tester"), input, whole.toArray(String[]::new));
     }
 
+    /** For a user who is logged in to the registries that the {@code config.json} in that directory names. */
+    public static ToolRun loggedIn(Path socket, Path dockerConfig, String... arguments) {
+        var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));
+        return run(
+                Map.of("USER", "tester", "DOCKER_CONFIG", dockerConfig.toString()), "", whole.toArray(String[]::new));
+    }
+
     /** Of a command that is waited for: {@code err} has what it has told so far. */
     public static CompletableFuture<ToolRun> begun(Path socket, ByteArrayOutputStream err, String... arguments) {
         var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));

@@ -1,8 +1,10 @@
 package io.stackctl.road;
 
 import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.lab.Host;
 import io.stackctl.fixtures.lab.Lab;
 import io.stackctl.fixtures.lab.PackageLayer;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Builds an image from programs of Debian packages, their libraries and busybox, because tests have no registry. */
@@ -11,7 +13,16 @@ final class DebianImage {
 
     /** Imports the image into the engine of every host. {@code programs}: absolute paths. */
     static void load(Lab lab, String image, PackageLayer packages, String... programs) {
-        var first = lab.hosts().getFirst();
+        var archive = archive(lab.hosts().getFirst(), packages, "", programs);
+        lab.onEach(host -> importInto(host, archive, image));
+    }
+
+    /** Imports the image into one host's engine. {@code moreFiles}: shell commands that add files below {@code /image}. */
+    static void load(Host host, String image, PackageLayer packages, String moreFiles, String... programs) {
+        importInto(host, archive(host, packages, moreFiles, programs), image);
+    }
+
+    private static Path archive(Host first, PackageLayer packages, String moreFiles, String... programs) {
         var folder = first.folder().resolve(packages.name());
         var archive = first.folder().resolve(packages.name() + ".tar");
         first.run("mkdir -p '" + folder + "'\n"
@@ -25,15 +36,20 @@ for program in %2$s; do
 done
 echo root:x:0:0::/:/bin/sh > /image/etc/passwd
 echo root:x:0: > /image/etc/group
-tar -C /image -cf '%3$s' .
+%4$s
+                tar -C /image -cf '%3$s' .
 """.formatted(
-                                Commands.path("busybox", "busybox-static"), String.join(" ", programs), archive)));
-        lab.onEach(host -> Commands.require(List.of(
+                        Commands.path("busybox", "busybox-static"), String.join(" ", programs), archive, moreFiles)));
+        return archive;
+    }
+
+    private static void importInto(Host host, Path archive, String image) {
+        Commands.require(List.of(
                 Commands.path("docker", "docker.io"),
                 "-H",
                 host.engine().address(),
                 "import",
                 archive.toString(),
-                image)));
+                image));
     }
 }

@@ -95,11 +95,7 @@ class PrivateRegistryTest {
 
     /** A folder as docker login leaves it. */
     private static Path login() throws IOException {
-        var home = Files.createDirectories(folder.resolve("docker"));
-        Files.writeString(
-                home.resolve("config.json"),
-                "{\"auths\": {\"%s\": {\"auth\": \"%s\"}}}".formatted(registry.host(), encoded()));
-        return home;
+        return registry.logIn(folder.resolve("docker"));
     }
 
     private static String encoded() {

@@ -1,8 +1,9 @@
 package io.stackctl.simulation;
 
-import java.util.List;
-import io.stackctl.spec.Mode;
 import io.stackctl.cluster.Service;
+import io.stackctl.spec.Mode;
+import java.util.List;
+
 /** Compares the services of one stack with what a file asks for. */
 record RunningServices(World world, String stack) {
     boolean runs(String name, String image) {

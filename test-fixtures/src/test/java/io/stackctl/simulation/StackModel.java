@@ -15,7 +15,6 @@ import io.stackctl.node.control.StatusWriter;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
-import io.stackctl.spec.Mode;
 import io.stackctl.view.StackPhase;
 import java.util.List;
 import java.util.Objects;
