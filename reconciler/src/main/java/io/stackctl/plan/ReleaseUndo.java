@@ -98,11 +98,17 @@ public final class ReleaseUndo {
         } else {
             planner.rollBack(live, key, wanted, ownFailure(live).orElse(why), requested);
         }
+        // The revision names the fallback's spec, so that manual changes still show as drift.
+        var name = planner.draft.shortName(live.name());
         if (key.service().equals(live.id())) {
-            // The revision names the fallback's spec, so that manual changes still show as drift.
-            planner.draft.services.put(planner.draft.shortName(live.name()), key);
-        } else {
-            planner.inheritLogins(key.service(), live.id());
+            planner.draft.services.put(name, key);
+            return;
+        }
+        planner.inheritLogins(key.service(), live.id());
+        if (!wanted.equals(state.spec(key))) {
+            var copy = new SpecKey(live.id(), planner.draft.nextVersion(live));
+            planner.draft.changes.add(new Change.PutSpec(copy, state.spec(key)));
+            planner.draft.services.put(name, copy);
         }
     }
 

@@ -169,12 +169,15 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                     .findFirst();
             if (same.isEmpty()) {
                 var earlier = before.services().values();
-                // With --keep, the revision that took the port may be gone.
-                return (next.number() > before.number() + 1 && !ports.isEmpty())
-                        || next.services().values().stream()
-                                .filter(other -> !earlier.contains(other))
-                                .flatMap(other -> cluster.spec(other).ports().stream())
-                                .anyMatch(taken -> ports.stream().anyMatch(taken::overlaps));
+                var taken = next.services().values().stream()
+                        .filter(other -> !earlier.contains(other))
+                        .flatMap(other -> cluster.spec(other).ports().stream())
+                        .toList();
+                // With --keep, the revisions that gave the service its port, or took it, may be gone.
+                boolean gap = next.number() > before.number() + 1;
+                return gap
+                        ? !(ports.isEmpty() && taken.isEmpty())
+                        : taken.stream().anyMatch(port -> ports.stream().anyMatch(port::overlaps));
             }
             ports.addAll(same.get().ports());
             before = next;
