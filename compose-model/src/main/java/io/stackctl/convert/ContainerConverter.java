@@ -124,7 +124,7 @@ final class ContainerConverter {
                         .toList(),
                 security.readOnly(),
                 security.privileged(),
-                security.securityOptions(),
+                security.securityOptions().stream().distinct().toList(),
                 security.oomScoreAdjustment().map(Long::intValue),
                 security.isolation());
     }
