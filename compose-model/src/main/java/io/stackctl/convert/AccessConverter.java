@@ -9,7 +9,7 @@ final class AccessConverter {
 
     static NodeAccess convert(Access access) {
         return new NodeAccess(
-                access.devices(),
+                access.devices().stream().distinct().toList(),
                 access.deviceRules(),
                 access.sharedMemoryBytes().orElse(0L),
                 access.namespaces(),
