@@ -126,7 +126,9 @@ class ContainmentTest {
         assertThat(succeeds(ask("ps", stack)).errors()).doesNotContain("quarantined");
 
         quarantines(stack, activity);
-        plant(Map.of(site, site == Site.OPEN_SECRET ? "value" : stack + "_web"));
+        // If not even a task's name can be encoded, rm takes the teardown's timeout of five minutes.
+        var persistent = site == Site.ENCODING ? "marker" : stack + "_web";
+        plant(Map.of(site, site == Site.OPEN_SECRET ? "value" : persistent));
         isRemoved(stack);
     }
 

@@ -52,6 +52,10 @@ final class AssignmentGuard {
                         .or(() -> Optional.of(assignment)
                                 .filter(_ -> task.wanted() && task.phase().compareTo(Phase.READY) >= 0))
                         .ifPresent(substitute -> tasks.put(task.key(), substitute));
+                if (!tasks.containsKey(task.key()) && task.alive() && !task.wanted()) {
+                    // Its agent will never report it as stopped. Only the removal of a quarantined workload times out.
+                    report(state, task.service(), true, bug);
+                }
             });
         }
         return new NodePicture(
