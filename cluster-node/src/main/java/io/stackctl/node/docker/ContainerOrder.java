@@ -65,17 +65,21 @@ public record ContainerOrder(
      * @param nameServer the address of the node's DNS server on this network
      */
     public record Endpoint(
-            String network, Ipv4Address address, SortedMap<String, String> options, Optional<Ipv6Address> ipv6,
+            String network,
+            Ipv4Address address,
+            SortedMap<String, String> options,
+            Optional<Ipv6Address> ipv6,
             Optional<Ipv4Address> nameServer) {
         public Endpoint {
             options = Immutable.sorted((Map<String, String>) options);
         }
 
-        public Endpoint(String network, Ipv4Address address, SortedMap<String, String> options, Optional<Ipv6Address> ipv6) {
-this(network, address, options, ipv6, Optional.empty());
-}
+        public Endpoint(
+                String network, Ipv4Address address, SortedMap<String, String> options, Optional<Ipv6Address> ipv6) {
+            this(network, address, options, ipv6, Optional.empty());
+        }
 
-public Endpoint(String network, Ipv4Address address, SortedMap<String, String> options) {
+        public Endpoint(String network, Ipv4Address address, SortedMap<String, String> options) {
             this(network, address, options, Optional.empty());
         }
 

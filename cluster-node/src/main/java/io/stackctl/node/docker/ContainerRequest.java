@@ -1,10 +1,10 @@
 package io.stackctl.node.docker;
 
-import io.stackctl.spec.Ipv4Address;
 import io.stackctl.node.docker.ContainerOrder.Endpoint;
 import io.stackctl.node.docker.ContainerOrder.Networking;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Healthcheck;
+import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Privileges;
@@ -172,9 +172,9 @@ final class ContainerRequest {
     private static void networking(ObjectNode host, ContainerOrder order) {
         switch (order.networking()) {
             case Networking.Own(var endpoints) -> {
-host.put("NetworkMode", endpoints.getFirst().network());
-endpoints.getFirst().nameServer().ifPresent(server -> embeddedResolver(host, server));
-}
+                host.put("NetworkMode", endpoints.getFirst().network());
+                endpoints.getFirst().nameServer().ifPresent(server -> embeddedResolver(host, server));
+            }
             case Networking.Predefined(var mode) -> {
                 host.put("NetworkMode", mode);
                 var naming = order.spec().container().naming();
@@ -186,13 +186,14 @@ endpoints.getFirst().nameServer().ifPresent(server -> embeddedResolver(host, ser
     }
 
     /** Makes the engine's resolver at 127.0.0.11, which nginx and HAProxy configurations name, forward to the node's. */
-private static void embeddedResolver(ObjectNode host, Ipv4Address server) {
-strings(host, "Dns", List.of(server.toString()));
-// Any option replaces those of the host. With the host's ndots, the engine would not forward single-label names.
-strings(host, "DnsOptions", List.of("attempts:5"));
-}
+    private static void embeddedResolver(ObjectNode host, Ipv4Address server) {
+        strings(host, "Dns", List.of(server.toString()));
+        // Any option replaces those of the host. With the host's ndots, the engine would not forward single-label
+        // names.
+        strings(host, "DnsOptions", List.of("attempts:5"));
+    }
 
-private static void privileges(ObjectNode host, Privileges privileges) {
+    private static void privileges(ObjectNode host, Privileges privileges) {
         strings(host, "CapAdd", privileges.capabilitiesAdded());
         strings(host, "CapDrop", privileges.capabilitiesDropped());
         strings(host, "SecurityOpt", privileges.securityOptions());

@@ -306,7 +306,8 @@ final class EngineNetworks {
                                 names.getOrDefault(endpoint.network(), endpoint.network()),
                                 endpoint.address(),
                                 endpoint.options(),
-                                endpoint.ipv6().filter(_ -> ipv6.allow(endpoint.network())), endpoint.nameServer()))
+                                endpoint.ipv6().filter(_ -> ipv6.allow(endpoint.network())),
+                                endpoint.nameServer()))
                         .toList());
             case Networking.Predefined predefined -> predefined;
         };

@@ -218,16 +218,24 @@ class ContainerRequestTest {
     }
 
     @Test
-void theEnginesResolverForwardsToTheNodesDnsServer() {
-var front = new Endpoint("net-front", Ipv4Address.parse("10.0.1.5").orElseThrow(), Immutable.emptyMap(), Optional.empty(), Ipv4Address.parse("10.0.1.1"));
+    void theEnginesResolverForwardsToTheNodesDnsServer() {
+        var front = new Endpoint(
+                "net-front",
+                Ipv4Address.parse("10.0.1.5").orElseThrow(),
+                Immutable.emptyMap(),
+                Optional.empty(),
+                Ipv4Address.parse("10.0.1.1"));
 
-var host = ContainerRequest.of(order().with(new Networking.Own(List.of(front))), PLAIN).path("HostConfig");
+        var host = ContainerRequest.of(order().with(new Networking.Own(List.of(front))), PLAIN)
+                .path("HostConfig");
 
-assertThat(host.path("Dns")).hasToString("[\"10.0.1.1\"]");
-assertThat(host.path("DnsOptions")).as("replace the host's, which may have ndots").hasToString("[\"attempts:5\"]");
-}
+        assertThat(host.path("Dns")).hasToString("[\"10.0.1.1\"]");
+        assertThat(host.path("DnsOptions"))
+                .as("replace the host's, which may have ndots")
+                .hasToString("[\"attempts:5\"]");
+    }
 
-private static ContainerOrder order(FileBind... files) {
+    private static ContainerOrder order(FileBind... files) {
         var task = AssignmentBuilder.task("t1").build();
         return new ContainerOrder(
                 Labels.containerName(task),

@@ -139,7 +139,8 @@ public final class ContainerOrders {
                     network.id().value(),
                     address,
                     options(task, network),
-                    network.ipv6().map(subnet -> subnet.beside(address)), Optional.of(network.gateway())));
+                    network.ipv6().map(subnet -> subnet.beside(address)),
+                    Optional.of(network.gateway())));
         }
         return new Networking.Own(endpoints);
     }
