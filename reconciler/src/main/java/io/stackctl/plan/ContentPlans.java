@@ -55,6 +55,11 @@ public final class ContentPlans {
 
     /** {@code nameOrId}: the full id, the name, or a prefix that only one id has. */
     public static Outcome remove(ClusterState state, ObjectKind kind, String nameOrId) {
+        return remove(state, kind, nameOrId, false);
+    }
+
+    /** {@code stepwise}: Docker's CLI is removing a stack object by object, so a stack without services does not keep the content. */
+    public static Outcome remove(ClusterState state, ObjectKind kind, String nameOrId, boolean stepwise) {
         var found = find(state, kind, nameOrId);
         if (found.isEmpty()) {
             var known = ContentRow.live(state, kind).map(ContentRow::name);
@@ -65,10 +70,12 @@ public final class ContentPlans {
         if (!users.isEmpty()) {
             return new Outcome.Refused(new Refusal.InUse(row.subject(), users));
         }
-        return needing(state, row)
+        return needing(state, row, stepwise)
                 .<Outcome>map(Outcome.Refused::new)
                 .orElseGet(() -> new Outcome.Accepted(
-                        row.id(), row.name(), StackRemoval.withEmptyStack(state, row.stack(), removal(row))));
+                        row.id(),
+                        row.name(),
+                        StackRemoval.withEmptyStack(state, row.stack().filter(_ -> stepwise), removal(row))));
     }
 
     /** The object that a user means; of several versions of a name the newest. */
@@ -86,10 +93,10 @@ public final class ContentPlans {
         return byPrefix.size() == 1 ? Optional.of(byPrefix.getFirst()) : Optional.empty();
     }
 
-    private static Optional<Refusal> needing(ClusterState state, ContentRow row) {
+    private static Optional<Refusal> needing(ClusterState state, ContentRow row, boolean stepwise) {
         return row.stack()
                 .flatMap(id -> state.stacks().get(id))
-                .filter(stack -> StackRemoval.hasMembers(state, stack))
+                .filter(stack -> !stepwise || StackRemoval.hasMembers(state, stack))
                 .flatMap(stack -> stack.revisions().reversed().stream()
                         .filter(revision -> refers(revision, row))
                         .findFirst()

@@ -78,6 +78,11 @@ public final class NetworkPlans {
 
     /** It goes with the last task on it; its name is free at once. */
     public static Outcome remove(ClusterState state, Network live) {
+        return remove(state, live, false);
+    }
+
+    /** {@code stepwise}: Docker's CLI is removing a stack object by object, so a stack without services does not keep the network. */
+    public static Outcome remove(ClusterState state, Network live, boolean stepwise) {
         if (live.stack().isEmpty() && live.name().equals(NetworkSpec.INGRESS)) {
             return new Outcome.Refused(new Refusal.Predefined(live.name(), Refusal.Predefined.Wish.REMOVE));
         }
@@ -85,17 +90,18 @@ public final class NetworkPlans {
         if (!users.isEmpty()) {
             return new Outcome.Refused(new Refusal.InUse(Subject.of(live), users));
         }
-        return needing(state, live)
+        return needing(state, live, stepwise)
                 .<Outcome>map(Outcome.Refused::new)
                 .orElseGet(() -> new Outcome.Accepted(
                         live,
-                        StackRemoval.withEmptyStack(state, live.stack(), new Change.PutNetwork(live.onTheWayOut()))));
+                        StackRemoval.withEmptyStack(
+                                state, live.stack().filter(_ -> stepwise), new Change.PutNetwork(live.onTheWayOut()))));
     }
 
-    private static Optional<Refusal> needing(ClusterState state, Network live) {
+    private static Optional<Refusal> needing(ClusterState state, Network live, boolean stepwise) {
         return live.stack()
                 .flatMap(id -> state.stacks().get(id))
-                .filter(stack -> StackRemoval.hasMembers(state, stack))
+                .filter(stack -> !stepwise || StackRemoval.hasMembers(state, stack))
                 .flatMap(stack -> stack.revisions().reversed().stream()
                         .filter(revision -> revision.networks().contains(live.id()))
                         .findFirst()

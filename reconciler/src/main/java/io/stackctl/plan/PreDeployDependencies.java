@@ -3,6 +3,7 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.SpecVersion;
 import io.stackctl.release.Release;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.RunOnce;
@@ -35,6 +36,13 @@ public final class PreDeployDependencies {
         return release.fallback()
                 .flatMap(before -> Release.key(before, key.service()))
                 .isEmpty();
+    }
+
+    /** Whether the revision creates the service. One that is absent otherwise was removed, and stays removed. */
+    static boolean awaitsCreation(Release release, SpecKey key) {
+        return key.version().equals(SpecVersion.FIRST)
+                && isNew(release, key)
+                && !release.cluster().services().contains(key.service());
     }
 
     /** What the command of the service waits for. It runs only once, so a dependency must serve, not merely have started. */
@@ -111,7 +119,7 @@ public final class PreDeployDependencies {
                                         || Release.failure(live)
                                                 .filter(paused -> paused.at().isBefore(began))
                                                 .isPresent()))
-                .orElseGet(() -> isNew(release, key));
+                .orElseGet(() -> awaitsCreation(release, key));
     }
 
     private boolean blocked(SpecKey key) {

@@ -61,7 +61,7 @@ public final class StackRemoval {
         return new StackRemoval(state, stack.get()).plan(now);
     }
 
-    /** Whether the stack has a service, a running pre-deploy job or a run. Without any, its revisions do not keep its other objects. */
+    /** Whether the stack has a service, a running pre-deploy job or a run.  */
     static boolean hasMembers(ClusterState state, Stack stack) {
         return Owners.members(state, stack).anyMatch(service -> !Claims.isFinishedJob(service));
     }

@@ -11,6 +11,7 @@ import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.Release;
 import io.stackctl.spec.Namespace;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ public final class StepwiseDeploy {
                 .orElseGet(() -> new Stack(new StackId(context.ids().next()), name, List.of(), false));
         var deploy = new StepwiseDeploy(before, changes, stack, context);
         deploy.adopt();
-        deploy.revise();
+        deploy.revise(false);
         return deploy.changes;
     }
 
@@ -73,7 +74,7 @@ public final class StepwiseDeploy {
                         instanceof StackRemoval.Outcome.Removing(var _, var rest)) {
             deploy.changes.addAll(rest);
         } else if (stack.get().current().filter(StepwiseDeploy::isStepwise).isPresent()) {
-            deploy.revise();
+            deploy.revise(true);
         }
         return deploy.changes;
     }
@@ -123,8 +124,8 @@ public final class StepwiseDeploy {
         return stack.name().equals(labels.get(Namespace.LABEL));
     }
 
-    /** What the stack had and still has, and what the call brings. */
-    private void revise() {
+    /** What the stack had and still has, and what the call brings. {@code removal}: manual changes to the other services stay drift. */
+    private void revise(boolean removal) {
         var services = new TreeSet<ServiceId>();
         var networks = new TreeSet<NetworkId>();
         var secrets = new TreeSet<SecretId>();
@@ -150,8 +151,13 @@ public final class StepwiseDeploy {
         var running = new TreeMap<String, SpecKey>();
         Owners.services(after, stack.id())
                 .filter(service -> services.contains(service.id()) && !service.preDeploy())
-                .forEach(service -> running.put(shortName(service), service.spec()));
-        var revision = revision(
+                .forEach(service -> running.put(
+                        shortName(service),
+                        stack.current()
+                                .filter(_ -> removal)
+                                .flatMap(revision -> Release.key(revision, service.id()))
+                                .orElse(service.spec())));
+        var next = revision(
                 running,
                 Owners.networks(after)
                         .filter(network -> network.stack().equals(owner) && networks.contains(network.id()))
@@ -159,7 +165,7 @@ public final class StepwiseDeploy {
                         .toList(),
                 secrets.stream().filter(after.secrets()::contains).toList(),
                 configs.stream().filter(after.configs()::contains).toList());
-        changes.add(new Change.PutStack(with(revision)));
+        changes.add(new Change.PutStack(with(next)));
     }
 
     private String shortName(Service service) {

@@ -6,7 +6,6 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.Release;
@@ -90,9 +89,7 @@ public final class WaitingRevision {
         var spec = state.spec(key);
         var found = release.service(key.service());
         if (found.isEmpty()) {
-            if (key.version().equals(SpecVersion.FIRST)
-                    && PreDeployDependencies.isNew(release, key)
-                    && !state.services().contains(key.service())) {
+            if (PreDeployDependencies.awaitsCreation(release, key)) {
                 planner.draft.put(
                         PlannedService.created(planner.draft.newService(key, spec, move.rolling(spec)), spec));
             }

@@ -98,6 +98,12 @@ final class Updater implements Stage {
         }
     }
 
+    /** The replacement failed as often as its restart policy allows. Another one would start the count again, without a delay. */
+    private static boolean givenUp(Draft draft, Service service, Place place) {
+        var newest = place.newest();
+        return newest.phase().failure() && !newest.wanted() && !Outdated.is(draft, service, newest);
+    }
+
     /** Slots that a rollout had to leave out, such as those on a node that was paused then. */
     private static void catchUp(Draft draft, Service service) {
         var outdated = new ArrayList<Place>();
@@ -107,7 +113,7 @@ final class Updater implements Stage {
             boolean old = staying.stream().anyMatch(task -> Outdated.is(draft, service, task));
             if (old && staying.stream().anyMatch(task -> !Outdated.is(draft, service, task))) {
                 inWork++;
-            } else if (old && Standings.replaceable(draft, place)) {
+            } else if (old && Standings.replaceable(draft, place) && !givenUp(draft, service, place)) {
                 outdated.add(place);
             }
         }

@@ -167,19 +167,20 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                     .map(cluster::spec)
                     .filter(other -> other.name().equals(name))
                     .findFirst();
-            if (same.isEmpty()) {
-                var earlier = before.services().values();
-                var taken = next.services().values().stream()
-                        .filter(other -> !earlier.contains(other))
-                        .flatMap(other -> cluster.spec(other).ports().stream())
-                        .toList();
-                // With --keep, the revisions that gave the service its port, or took it, may be gone.
-                boolean gap = next.number() > before.number() + 1;
-                return gap
-                        ? !(ports.isEmpty() && taken.isEmpty())
-                        : taken.stream().anyMatch(port -> ports.stream().anyMatch(port::overlaps));
+            var earlier = before.services().values();
+            var taken = next.services().values().stream()
+                    .filter(other -> !earlier.contains(other))
+                    .flatMap(other -> cluster.spec(other).ports().stream())
+                    .toList();
+            // With --keep, the revisions that gave the service its port, or took it, may be gone.
+            boolean gap = next.number() > before.number() + 1;
+            if (same.isPresent()) {
+                ports.addAll(same.get().ports());
+            } else if (gap
+                    ? !(ports.isEmpty() && taken.isEmpty())
+                    : taken.stream().anyMatch(port -> ports.stream().anyMatch(port::overlaps))) {
+                return true;
             }
-            ports.addAll(same.get().ports());
             before = next;
         }
         return false;

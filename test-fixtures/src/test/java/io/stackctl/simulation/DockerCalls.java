@@ -99,7 +99,7 @@ final class DockerCalls {
         }
         for (var secret : ownSecrets(stack)) {
             var request = new ContentRequests.Remove(
-                    handlers.id(), ObjectKind.SECRET, List.of(secret.id().value()));
+                    handlers.id(), ObjectKind.SECRET, List.of(secret.id().value()), true);
             Violation.unless(
                     !ownSecrets(stack).contains(secret) || handlers.remove(request),
                     "docker stack rm fails: %s",
@@ -107,7 +107,7 @@ final class DockerCalls {
         }
         Lookup.network(world.leader.asked(), stack + "_default").ifPresent(network -> {
             var request = new NetworkRequests.Remove(
-                    handlers.id(), List.of(network.id().value()));
+                    handlers.id(), List.of(network.id().value()), true);
             Violation.unless(handlers.remove(request), "docker stack rm fails: %s", handlers.refusal());
         });
     }

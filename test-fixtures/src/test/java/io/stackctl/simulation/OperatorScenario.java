@@ -118,12 +118,24 @@ final class OperatorScenario {
         var limit = world.now.plus(LONGEST_ROLLOUT);
         int quietPeriods = 0;
         while (quietPeriods < 2) {
-            Violation.unless(world.now.isBefore(limit), "the cluster does not come to rest");
+            Violation.unless(
+                    world.now.isBefore(limit),
+                    "the cluster does not come to rest: %s",
+                    world.now.isBefore(limit) ? List.of() : progress());
             var start = world.now;
             world.settle(Duration.ofSeconds(4));
             quietPeriods = busy(start) ? 0 : quietPeriods + 1;
         }
         world.invariants.forEach(invariant -> invariant.atTheEnd(world));
+    }
+
+    private List<String> progress() {
+        return Stream.concat(
+                        world.state.services().values().map(service -> service.name() + " " + service.progress()),
+                        world.tasks().stream()
+                                .map(task -> task.slot().suffix() + " " + task.desired() + " " + task.phase()
+                                        + task.waiting().map(why -> ": " + why).orElse("")))
+                .toList();
     }
 
     private boolean busy(Instant since) {

@@ -31,11 +31,13 @@ import io.stackctl.spec.StackSpec;
 import io.stackctl.spec.Subnet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What users ask of the cluster, as changes. */
 final class Requests {
@@ -111,7 +113,17 @@ final class Requests {
         if (service.progress() instanceof Progress.Rolling) {
             world.coverage.hit(Fault.DEPLOY_OVER_DEPLOY);
         }
-        var next = versions.getOrDefault(service.id(), service.version()).next();
+        // The reconciler creates versions too, when it carries a replica count through a rollback.
+        var next = Stream.concat(
+                        Stream.of(versions.getOrDefault(service.id(), service.version())),
+                        world.state
+                                .specs()
+                                .keys()
+                                .filter(key -> key.service().equals(service.id()))
+                                .map(SpecKey::version))
+                .max(Comparator.naturalOrder())
+                .orElseThrow()
+                .next();
         versions.put(service.id(), next);
         boolean replaces = !spec.keepsTasksOf(before);
         var progress = switch (service.progress()) {

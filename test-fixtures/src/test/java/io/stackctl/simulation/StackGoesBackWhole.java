@@ -2,10 +2,11 @@ package io.stackctl.simulation;
 
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.Scaling;
 
 /**
  * A revision that failed never stays the last word where an older one settled; and in a calm world, the revision that
- * restores an older one ends with every service on just what that one had.
+ * restores an older one ends with every service on just what that one had, apart from manual changes.
  */
 final class StackGoesBackWhole implements Invariant {
     @Override
@@ -33,8 +34,13 @@ final class StackGoesBackWhole implements Invariant {
             target.services().forEach((name, key) -> {
                 var service = world.state.services().get(key.service()).orElseThrow();
                 boolean changedSince = service.updatedAt().isAfter(current.at());
+                // A rollback keeps manual changes to a service that the failed revision left alone, and replica counts.
+                var failed = stack.revisions().get(stack.revisions().size() - 2);
+                boolean manual = !failed.services().containsValue(service.spec())
+                        && (failed.services().containsValue(key)
+                                || Scaling.only(world.state.spec(key), world.state.spec(service)));
                 Violation.unless(
-                        changedSince || world.state.spec(service).equals(world.state.spec(key)),
+                        changedSince || manual || world.state.spec(service).equals(world.state.spec(key)),
                         "%s is not what revision %s had: %s",
                         name,
                         target.number(),

@@ -5,7 +5,7 @@ import io.stackctl.spec.FileReference;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.spec.SpecLimits;
+import io.stackctl.spec.limits.SpecLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

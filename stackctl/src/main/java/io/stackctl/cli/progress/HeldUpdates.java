@@ -26,7 +26,10 @@ public final class HeldUpdates {
     /** Whether all that stands still does so because of canaries that serve. */
     static boolean onlyCanaries(List<ServiceState> services) {
         return !paused(services).isEmpty()
-                && paused(services).stream().allMatch(service -> asked(service) && isCanary(service));
+                && paused(services).stream()
+                        .allMatch(service -> asked(service)
+                                && isCanary(service)
+                                && !service.service().stopped());
     }
 
     /** Whether somebody has only to say that it may go on; what was stopped gets no further by itself. */

@@ -46,8 +46,11 @@ final class ContentCalls {
 
     RemoveContentsReply remove(RemoveContentsRequest message, ObjectKind kind)
             throws StatusException, InterruptedException {
-        var request =
-                new ContentRequests.Remove(new RequestId(message.getRequestId()), kind, message.getNamesOrIdsList());
+        var request = new ContentRequests.Remove(
+                new RequestId(message.getRequestId()),
+                kind,
+                message.getNamesOrIdsList(),
+                !message.getPartOfStack().isEmpty());
         return ServiceMessages.reply(Replies.await(loop.ask(request)));
     }
 

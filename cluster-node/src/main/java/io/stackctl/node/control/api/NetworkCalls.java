@@ -46,7 +46,10 @@ final class NetworkCalls {
     }
 
     RemoveContentsReply remove(RemoveContentsRequest message) throws StatusException, InterruptedException {
-        var request = new NetworkRequests.Remove(new RequestId(message.getRequestId()), message.getNamesOrIdsList());
+        var request = new NetworkRequests.Remove(
+                new RequestId(message.getRequestId()),
+                message.getNamesOrIdsList(),
+                !message.getPartOfStack().isEmpty());
         return ServiceMessages.reply(Replies.await(loop.ask(request)));
     }
 }

@@ -98,7 +98,13 @@ public final class ContentRequests {
     public record Removal(String nameOrId, Optional<String> error) {}
 
     /** Removes secrets, or configs; each that cannot be is answered for itself. */
-    public record Remove(RequestId id, ObjectKind kind, List<String> namesOrIds) implements Request<List<Removal>> {
+    public record Remove(RequestId id, ObjectKind kind, List<String> namesOrIds, boolean stepwise)
+            implements Request<List<Removal>> {
+        /** Not as a step of {@code docker stack rm}. */
+        public Remove(RequestId id, ObjectKind kind, List<String> namesOrIds) {
+            this(id, kind, namesOrIds, false);
+        }
+
         @Override
         public String reason() {
             return "remove " + kind.text() + " " + String.join(", ", namesOrIds);
@@ -110,7 +116,7 @@ public final class ContentRequests {
             var removals = new ArrayList<Removal>();
             var draft = state;
             for (var nameOrId : namesOrIds) {
-                switch (ContentPlans.remove(draft, kind, nameOrId)) {
+                switch (ContentPlans.remove(draft, kind, nameOrId, stepwise)) {
                     case ContentPlans.Outcome.Refused(var why) ->
                         removals.add(new Removal(nameOrId, Optional.of(why.sentence())));
                     case ContentPlans.Outcome.Accepted(var _, var _, var more) -> {

@@ -53,7 +53,13 @@ public final class NetworkRequests {
     }
 
     /** Removes networks; each that cannot be is answered for itself. */
-    public record Remove(RequestId id, List<String> namesOrIds) implements Request<List<ContentRequests.Removal>> {
+    public record Remove(RequestId id, List<String> namesOrIds, boolean stepwise)
+            implements Request<List<ContentRequests.Removal>> {
+        /** Not as a step of {@code docker stack rm}. */
+        public Remove(RequestId id, List<String> namesOrIds) {
+            this(id, namesOrIds, false);
+        }
+
         @Override
         public String reason() {
             return "remove network " + String.join(", ", namesOrIds);
@@ -67,7 +73,7 @@ public final class NetworkRequests {
             for (var nameOrId : namesOrIds) {
                 var now = draft;
                 var outcome = Lookup.network(now, nameOrId)
-                        .map(live -> NetworkPlans.remove(now, live))
+                        .map(live -> NetworkPlans.remove(now, live, stepwise))
                         .orElseGet(() -> new NetworkPlans.Outcome.Refused(NetworkPlans.unknown(now, nameOrId)));
                 switch (outcome) {
                     case NetworkPlans.Outcome.Refused(var why) ->

@@ -134,8 +134,9 @@ public final class ControlChanges implements Changes {
         return call(control -> control.rollbackService(request)).getWarningsList();
     }
 
-    private static RemoveContentsRequest removal(String id) {
+    private static RemoveContentsRequest removal(String id, Optional<String> stack) {
         return RemoveContentsRequest.newBuilder()
+                .setPartOfStack(stack.orElse(""))
                 .setRequestId(request())
                 .addNamesOrIds(id)
                 .build();
@@ -152,7 +153,7 @@ public final class ControlChanges implements Changes {
 
     @Override
     public void removeService(String id, Optional<String> stack) throws ApiException, InterruptedException {
-        var removal = removal(id).toBuilder().setPartOfStack(stack.orElse("")).build();
+        var removal = removal(id, stack);
         check(call(control -> control.removeServices(removal)), Status.Code.NOT_FOUND);
     }
 
@@ -186,8 +187,9 @@ public final class ControlChanges implements Changes {
     }
 
     @Override
-    public void removeContent(ObjectKind kind, String id) throws ApiException, InterruptedException {
-        var removal = removal(id);
+    public void removeContent(ObjectKind kind, String id, Optional<String> stack)
+            throws ApiException, InterruptedException {
+        var removal = removal(id, stack);
         check(
                 call(control ->
                         kind == ObjectKind.SECRET ? control.removeSecrets(removal) : control.removeConfigs(removal)),
@@ -205,8 +207,8 @@ public final class ControlChanges implements Changes {
     }
 
     @Override
-    public void removeNetwork(String id) throws ApiException, InterruptedException {
-        var removal = removal(id);
+    public void removeNetwork(String id, Optional<String> stack) throws ApiException, InterruptedException {
+        var removal = removal(id, stack);
         check(call(control -> control.removeNetworks(removal)), Status.Code.FAILED_PRECONDITION);
     }
 

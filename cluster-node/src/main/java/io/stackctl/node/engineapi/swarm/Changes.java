@@ -42,12 +42,12 @@ public interface Changes {
     void labelContent(ObjectKind kind, String id, SortedMap<String, String> labels)
             throws ApiException, InterruptedException;
 
-    void removeContent(ObjectKind kind, String id) throws ApiException, InterruptedException;
+    void removeContent(ObjectKind kind, String id, Optional<String> stack) throws ApiException, InterruptedException;
 
     /** Gives its id. */
     String createNetwork(NetworkSpec spec) throws ApiException, InterruptedException;
 
-    void removeNetwork(String id) throws ApiException, InterruptedException;
+    void removeNetwork(String id, Optional<String> stack) throws ApiException, InterruptedException;
 
     /** {@code labels}: in the place of those that it has. */
     void updateNode(Node node, Node.Role role, Node.Availability availability, SortedMap<String, String> labels)

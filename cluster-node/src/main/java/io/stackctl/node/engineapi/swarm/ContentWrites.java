@@ -136,7 +136,7 @@ final class ContentWrites implements SwarmEndpoints.Group {
         long end = System.nanoTime() + TASKS_END.toNanos();
         while (true) {
             try {
-                changes.removeContent(kind, content.id());
+                changes.removeContent(kind, content.id(), StackLabel.of(content.labels()));
                 return Bodies.nothing(204);
             } catch (ApiException refused) {
                 var state = cluster.state();

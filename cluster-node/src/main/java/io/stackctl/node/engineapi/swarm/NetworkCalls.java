@@ -137,7 +137,8 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         if (network.isEmpty()) {
             return ApiAnswer.OfEngine.AS_IT_IS;
         }
-        changes.removeNetwork(network.get().id().value());
+        changes.removeNetwork(
+                network.get().id().value(), StackLabel.of(network.get().spec().labels()));
         return Bodies.nothing(204);
     }
 

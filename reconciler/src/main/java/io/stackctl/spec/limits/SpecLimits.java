@@ -1,5 +1,8 @@
-package io.stackctl.spec;
+package io.stackctl.spec.limits;
 
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
