@@ -9,6 +9,7 @@ import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.NetworkSpec;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -104,7 +105,9 @@ public final class NetworkPlans {
                 .filter(stack -> !stepwise || StackRemoval.hasMembers(state, stack))
                 .flatMap(stack -> stack.revisions().reversed().stream()
                         .filter(revision -> revision.networks().contains(live.id()))
-                        .findFirst()
+                        // The newest one that has a service to put on the network.
+                        .min(Comparator.comparing(
+                                (StackRevision revision) -> revision.services().isEmpty()))
                         .map(revision -> needed(live, stack, revision)));
     }
 

@@ -20,8 +20,10 @@ import io.stackctl.plan.Planned;
 import io.stackctl.plan.Refusal;
 import io.stackctl.plan.ServiceOperations;
 import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.plan.ServicePlans;
 import io.stackctl.plan.StackPlanner;
 import io.stackctl.plan.StackRemoval;
+import io.stackctl.release.Release;
 import io.stackctl.schedule.Rebalance;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
@@ -294,7 +296,16 @@ final class Requests {
 
     void remove(Service service) {
         world.coverage.hit(Fault.SERVICE_REMOVED);
-        world.leader.request(new Change.PutService(service.onTheWayOut(world.now)));
+        var asked = world.leader.asked();
+        if (Release.of(asked, service)
+                .filter(release -> release.revision().waits())
+                .isEmpty()) {
+            world.leader.request(new Change.PutService(service.onTheWayOut(world.now)));
+            return;
+        }
+        // The removal may cancel the revision that waits.
+        var context = new PlanContext(world.now, world.leader::newId, "user", "", Optional.empty());
+        world.leader.request(ServicePlans.remove(asked, service, context).toArray(Change[]::new));
     }
 
     void removeStack() {
