@@ -1,5 +1,7 @@
 package io.stackctl.plan;
 
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackRevision;
 import java.util.ArrayList;
@@ -38,11 +40,22 @@ final class Revisions {
         var kept = new ArrayList<>(revisions);
         // A revision that waits returns to the one before it if a pre-deploy command fails.
         int needed = Math.min(revisions.size(), revisions.getLast().waits() ? 2 : 1);
+        if (settled.filter(fallback -> dropsServiceOf(fallback, revisions.getLast()))
+                .isPresent()) {
+            // An undo reads the revisions since the fallback to tell a displaced service from a manually removed one.
+            int since = revisions.size() - 1 - revisions.indexOf(settled.orElseThrow());
+            needed = Math.max(needed, Math.min(since, Limits.STACK_REVISIONS_MOST - 1));
+        }
         for (var oldest : revisions.subList(0, revisions.size() - needed)) {
             if (kept.size() > keep && !settled.equals(Optional.of(oldest))) {
                 kept.remove(oldest);
             }
         }
         return kept;
+    }
+
+    private static boolean dropsServiceOf(StackRevision earlier, StackRevision later) {
+        var remaining = later.services().values().stream().map(SpecKey::service).toList();
+        return earlier.services().values().stream().anyMatch(key -> !remaining.contains(key.service()));
     }
 }

@@ -22,14 +22,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A deploy that comes as one call for each object, as Docker's own tool makes it. What a call makes belongs to the stack that its label
- * names, and all calls until the stack has settled are one revision.
+ * A deploy that arrives as one API call per object, as {@code docker stack deploy} sends it. Each object belongs to the
+ * stack that its label names, and all calls until the stack has settled form one revision.
  */
 public final class StepwiseDeploy {
-    /** What the history says of such a revision; further calls join the one that has it and has not settled. */
+    /** The history message of such a revision. Further calls join an unsettled revision with this message. */
     public static final String MESSAGE = "docker stack deploy";
 
-    /** In which the calls of one deploy follow each other. */
+    /** The period within which all calls of one deploy are expected. */
     private static final Duration SERIES = Duration.ofMinutes(1);
 
     private final ClusterState before;
@@ -46,7 +46,7 @@ public final class StepwiseDeploy {
         this.after = before.with(changes);
     }
 
-    /** The changes of a call that makes or changes an object of the stack, and with them what becomes of the stack. */
+    /** Extends the changes of a call that creates or updates an object with the resulting changes to its stack. */
     public static List<Change> joined(ClusterState before, List<Change> changes, String name, PlanContext context) {
         if (changes.isEmpty()) {
             return changes;
@@ -60,8 +60,8 @@ public final class StepwiseDeploy {
     }
 
     /**
-     * The changes of a call that removes a service of the stack. With its last service the whole stack goes, for the tool has no call
-     * that says so. A stack that was deployed at once keeps its revision, from which the service is then missing.
+     * Extends the changes of a call that removes a service. Removing the last service removes the stack, because Docker's
+     * API has no call for that. A stack that was deployed in one transaction keeps its revision, which then drifts.
      */
     public static List<Change> removed(ClusterState before, List<Change> changes, String name, PlanContext context) {
         var stack = Owners.stack(before, name);
@@ -90,7 +90,7 @@ public final class StepwiseDeploy {
         return revision.message().equals(MESSAGE);
     }
 
-    /** Whatever names the stack and belongs to none is the stack's from now on. */
+    /** Adopts every object that has the stack's label and no owner. */
     private void adopt() {
         for (var network : after.networks()) {
             if (network.stack().isEmpty()
@@ -124,7 +124,11 @@ public final class StepwiseDeploy {
         return stack.name().equals(labels.get(Namespace.LABEL));
     }
 
-    /** What the stack had and still has, and what the call brings. {@code removal}: manual changes to the other services stay drift. */
+    /**
+     * Records the stack's remaining objects and those of this call as a revision.
+     *
+     * @param removal whether the call removes a service; manual changes to the other services then remain drift
+     */
     private void revise(boolean removal) {
         var services = new TreeSet<ServiceId>();
         var networks = new TreeSet<NetworkId>();
@@ -165,7 +169,12 @@ public final class StepwiseDeploy {
                         .toList(),
                 secrets.stream().filter(after.secrets()::contains).toList(),
                 configs.stream().filter(after.configs()::contains).toList());
-        changes.add(new Change.PutStack(with(next)));
+        // A removal starts no rollout, so it does not reopen a settled revision: an abort would undo later manual
+        // updates.
+        boolean settled = removal
+                && open().filter(joined -> joined.result() == StackRevision.Result.SETTLED)
+                        .isPresent();
+        changes.add(new Change.PutStack(with(settled ? next.with(StackRevision.Result.SETTLED) : next)));
     }
 
     private String shortName(Service service) {
@@ -195,7 +204,7 @@ public final class StepwiseDeploy {
                 Optional.empty());
     }
 
-    /** The revision that goes on. Networks, secrets and configs come first, and one that has nothing else yet looks settled. */
+    /** The revision that this call joins. Networks, secrets and configs arrive first, so one without services is open. */
     private Optional<StackRevision> open() {
         return stack.current()
                 .filter(StepwiseDeploy::isStepwise)
@@ -204,7 +213,7 @@ public final class StepwiseDeploy {
                         || goesOn(revision));
     }
 
-    /** A stack may settle between two calls of one deploy: what follows soon, and changes what the revision did not, is part of it. */
+    /** A stack may settle between two calls of one deploy. A prompt call for a service not yet changed is part of it. */
     private boolean goesOn(StackRevision revision) {
         if (revision.result() != StackRevision.Result.SETTLED
                 || revision.at().plus(SERIES).isBefore(context.now())) {

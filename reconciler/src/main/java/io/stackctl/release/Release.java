@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * The current release of a stack. This is the only place that interprets the stored revisions, so a state of any log format has a release without
  * a migration.
  *
- * @param revision the stack's current one; it names the spec that each service should reach
+ * @param revision the stack's current revision; it names the spec that each service should reach
  */
 public record Release(ClusterState cluster, Stack stack, StackRevision revision) {
     /** Empty for a stack that is being removed or has no revision. */
@@ -172,7 +172,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                     .filter(other -> !earlier.contains(other))
                     .flatMap(other -> cluster.spec(other).ports().stream())
                     .toList();
-            // With --keep, the revisions that gave the service its port, or took it, may be gone.
+            // Beyond the revision limit, the revisions that gave the service its port, or took it, may be gone.
             boolean gap = next.number() > before.number() + 1;
             if (same.isPresent()) {
                 ports.addAll(same.get().ports());
