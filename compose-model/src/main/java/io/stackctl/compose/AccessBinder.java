@@ -7,11 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Binds what a container is given of its node. A value that cannot be honoured is left out; a warning tells it. */
+/**
+ * Binds the keys that give a container access to its host. Unsupported values are dropped and reported as warnings
+ * elsewhere.
+ */
 final class AccessBinder {
     private static final Set<String> HOST = Set.of("host");
 
-    /** The values of a key that one engine can honour by itself; others name containers that may be elsewhere. */
+    /** The supported values of each key. Other values refer to containers that may run on another node. */
     private static final Map<String, Set<String>> HONOURED = Map.of(
             "pid", HOST,
             "ipc", Set.of("host", "none", "private", "shareable"),
@@ -52,7 +55,7 @@ final class AccessBinder {
         };
     }
 
-    /** Whether the value of one of these keys has the effect it should have. */
+    /** Returns whether the service's value for this key is supported. */
     static boolean honours(ValueReader service, String key) {
         return switch (key) {
             case "devices" ->

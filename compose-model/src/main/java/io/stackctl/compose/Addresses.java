@@ -3,7 +3,7 @@ package io.stackctl.compose;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/** Tells IP addresses from other text, without asking a resolver. */
+/** Recognizes IP address literals without a DNS lookup. */
 public final class Addresses {
     private static final Pattern GROUP = Pattern.compile("[0-9a-fA-F]{1,4}");
     private static final int GROUPS = 8;
@@ -39,7 +39,7 @@ public final class Addresses {
         return before >= 0 && after >= 0 && before + after < GROUPS;
     }
 
-    /** How many groups of hexadecimal digits; -1 if something else is among them. */
+    /** Returns the number of hexadecimal groups, or -1 if any group is invalid. */
     private static int groups(String text) {
         String[] parts = text.split(":", -1);
         return Arrays.stream(parts).allMatch(part -> GROUP.matcher(part).matches()) ? parts.length : -1;

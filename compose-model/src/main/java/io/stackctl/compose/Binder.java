@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 
-/** Binds a tree in long forms to the model. It cannot fail: the phases before it have settled every shape. */
+/** Binds a normalized tree to the model. Binding cannot fail, because earlier phases have validated the structure. */
 final class Binder {
     private Binder() {}
 

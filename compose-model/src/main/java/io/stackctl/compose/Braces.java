@@ -3,8 +3,8 @@ package io.stackctl.compose;
 import java.util.Arrays;
 
 /**
- * Which closing brace belongs to which <code>${</code> of a text. Found in one pass, and once for the parts of the text too,
- * so that neither long texts nor deep ones cost more.
+ * Matches each <code>${</code> in a string with its closing brace. The matches are computed in one pass and shared with
+ * substrings, so that the cost stays linear for long or deeply nested input.
  */
 final class Braces {
     private final int[] openings;
@@ -12,7 +12,7 @@ final class Braces {
     private final int offset;
     private final int last;
 
-    /** Indexes are of the whole text; the part of it that is asked about starts at the offset. */
+    /** Indexes refer to the whole string; the substring being queried starts at {@code offset}. */
     private Braces(int[] openings, int[] closings, int offset, int last) {
         this.openings = openings;
         this.closings = closings;
@@ -43,7 +43,7 @@ final class Braces {
         return new Braces(Arrays.copyOf(openings, found), closings, 0, last);
     }
 
-    /** As many as there can be. */
+    /** Returns an upper bound on the number of opening braces. */
     private static int count(String text, int last) {
         int count = 0;
         for (int i = text.indexOf("${"); i >= 0 && i <= last; i = text.indexOf("${", i + 2)) {
@@ -52,18 +52,18 @@ final class Braces {
         return count;
     }
 
-    /** Those of a part of this text that begins at this index. */
+    /** Returns a view for the substring that starts at {@code index}. */
     Braces within(int index, String part) {
         return new Braces(openings, closings, offset + index, part.lastIndexOf('}'));
     }
 
-    /** The index of the brace that closes the one at this index; -1 if none does. */
+    /** Returns the index of the matching closing brace, or -1 if there is none. */
     int closing(int opening) {
         int at = Arrays.binarySearch(openings, offset + opening);
         return at < 0 || closings[at] < 0 ? -1 : closings[at] - offset;
     }
 
-    /** Whether a closing brace stands behind this index. */
+    /** Returns whether there is a closing brace after this index. */
     boolean anyAfter(int index) {
         return last > index;
     }

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /*
- * Gabow's path-based algorithm for strongly connected components, in time linear in services and dependencies and with
- * stacks of its own: a file may have a chain of many thousand services.
+ * Uses Gabow's path-based algorithm for strongly connected components, which runs in linear time. The stacks are
+ * explicit because a file may chain thousands of services.
  */
-/** Which services depend on each other, directly or over others. */
+/** Finds services that depend on each other, directly or transitively. */
 final class Circles {
     private final SortedMap<String, Service> services;
     private final Map<String, Integer> order = new HashMap<>();
@@ -40,7 +40,7 @@ final class Circles {
         return circles;
     }
 
-    /** Whether each of the two depends on the other; for one of them alone, whether it depends on itself. */
+    /** Returns whether both services are in the same strongly connected component. */
     boolean together(String dependent, String dependency) {
         Integer one = group.get(dependent);
         return one != null && one.equals(group.get(dependency));

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The road from compose files to one checked model. Every phase reports all it finds and hands on what is sound, so one
- * run shows every mistake.
+ * Loads compose files into one validated model. Each phase reports every problem it finds and passes the valid parts
+ * on, so that one run shows all errors.
  */
 public final class ComposeLoader {
     private final Environment environment;
@@ -19,7 +19,7 @@ public final class ComposeLoader {
     private final Reading reading;
     private final Diagnostics.Collector diagnostics = new Diagnostics.Collector();
 
-    /** Whether all files could be read: references into a file that could not are no mistake. */
+    /** Whether all files could be read. If not, unresolved references are not reported. */
     private boolean complete = true;
 
     private ComposeLoader(Environment environment, Files files, Reading reading) {
@@ -29,29 +29,29 @@ public final class ComposeLoader {
     }
 
     /**
-     * What was loaded.
+     * The result of loading files for a deploy.
      *
-     * @param file all files as one; empty if there are errors
+     * @param file the merged model; empty if there are errors
      */
     public record Loaded(Optional<ComposeFile> file, Diagnostics diagnostics) {}
 
     /**
-     * What is shown of files.
+     * The result of loading files for display.
      *
-     * @param tree all files as one, in long forms; empty if there are errors
+     * @param tree the merged files in long syntax; empty if there are errors
      */
     public record Shown(Optional<Yaml.Mapping> tree, Diagnostics diagnostics) {}
 
-    /** Reads the schema that the first file needs; for a thread of its own. */
+    /** Preloads the schema. Intended to run on a background thread. */
     public static void prepare() {
         QuickShape.prepare();
     }
 
     /**
-     * Loads files that shall be deployed: beside their shape, all that can be known without the cluster is checked.
+     * Loads files for a deploy, running every check that does not need the cluster.
      *
-     * @param names as given on the command line: paths, {@code -}, or several joined by commas
-     * @param reading as we or as Docker would
+     * @param names as given on the command line: paths, {@code -}, or comma-separated lists of them
+     * @param reading whether to apply stackctl's rules or Docker's
      */
     public static Loaded load(List<String> names, Environment environment, Files files, Reading reading) {
         ComposeLoader loader = new ComposeLoader(environment, files, reading);
@@ -65,10 +65,10 @@ public final class ComposeLoader {
     }
 
     /**
-     * Loads files that shall be shown: what they refer to need not exist.
+     * Loads files for display, without checking that references resolve.
      *
-     * @param interpolate whether variables are replaced
-     * @param reading as we or as Docker would
+     * @param interpolate whether to interpolate variables
+     * @param reading whether to apply stackctl's rules or Docker's
      */
     public static Shown loadForDisplay(
             List<String> names, Environment environment, Files files, boolean interpolate, Reading reading) {
@@ -83,12 +83,12 @@ public final class ComposeLoader {
                 .flatMap(name -> Arrays.stream(name.split(",", -1)))
                 .toList();
         if (given.isEmpty()) {
-            diagnostics.add(Diagnostic.nowhere(Code.NO_COMPOSE_FILE, "no compose file is given")
-                    .withLabel("name one with `-c docker-compose.yml`"));
+            diagnostics.add(Diagnostic.nowhere(Code.NO_COMPOSE_FILE, "no compose file specified")
+                    .withLabel("specify a file with `-c docker-compose.yml`"));
         }
         if (given.stream().filter(Files.STANDARD_INPUT::equals).count() > 1) {
-            diagnostics.add(Diagnostic.nowhere(Code.UNREADABLE_FILE, "the standard input can be read only once")
-                    .withLabel("name `-` once"));
+            diagnostics.add(Diagnostic.nowhere(Code.UNREADABLE_FILE, "standard input can be read only once")
+                    .withLabel("specify `-` only once"));
         }
         Composition composition = new Composition(files, reading, interpolate, diagnostics);
         Optional<Yaml.Mapping> merged = composition.compose(given, directory(given), environment);
@@ -101,7 +101,7 @@ public final class ComposeLoader {
         return name.equals(Files.STANDARD_INPUT) ? name : PathNames.resolve(files.workingDirectory(), name);
     }
 
-    /** Relative paths of all files start at the directory of the first. */
+    /** Relative paths in all files resolve against the directory of the first file. */
     private String directory(List<String> names) {
         return names.stream()
                 .findFirst()

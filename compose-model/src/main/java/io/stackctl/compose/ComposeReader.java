@@ -11,7 +11,7 @@ import io.stackctl.yaml.YamlReader;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Reads one compose file as far as its version: what it takes to check it. */
+/** Parses one compose file and determines its format version, which selects the schema. */
 final class ComposeReader {
     private final Files files;
     private final Diagnostics.Collector diagnostics;
@@ -24,7 +24,7 @@ final class ComposeReader {
         this.diagnostics = diagnostics;
     }
 
-    /** A file whose top level is a mapping of a version we know. */
+    /** A file with a top-level mapping and a supported version. */
     record VersionedFile(Yaml.Mapping root, ComposeVersion version, MergeTags tags) {}
 
     Optional<VersionedFile> read(int ordinal, String name, String path) {
@@ -66,7 +66,7 @@ final class ComposeReader {
         if (!(version instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text(var text))) {
             String written = Forms.print(version).orElse("3.8");
             diagnostics.add(
-                    Diagnostic.at(version.span(), Code.WRONG_TYPE, "`version` must be text, not " + version.kind())
+                    Diagnostic.at(version.span(), Code.WRONG_TYPE, "`version` must be a string, not " + version.kind())
                             .withLabel("write \"" + written + "\" in quotes"));
             return Optional.of(ComposeVersion.LATEST);
         }
@@ -78,19 +78,19 @@ final class ComposeReader {
             diagnostics.add(Diagnostic.at(
                             version.span(),
                             Code.UNSUPPORTED_VERSION,
-                            "version `" + text + "` of the format is not supported")
+                            "compose file version `" + text + "` is not supported")
                     .withLabel(Suggestion.nearest(
                                     text,
                                     IntStream.rangeClosed(0, ComposeVersion.LATEST.minor())
                                             .mapToObj(minor -> "3." + minor)
                                             .toList())
                             .map(near -> "did you mean `" + near + "`?")
-                            .orElse("use 3.0 to 3.13, or leave `version` out")));
+                            .orElse("use 3.0 to 3.13, or omit `version`")));
         }
         return known;
     }
 
-    /** The Compose Specification, which our latest version includes, is a superset of the formats 2.x. */
+    /** Versions 2.x are read as the latest version, which includes the Compose Specification, a superset of 2.x. */
     static boolean isVersionTwo(Yaml.Mapping root) {
         return root.get("version")
                 .map(Forms::given)
@@ -100,7 +100,7 @@ final class ComposeReader {
 
     private static Diagnostic diagnostic(YamlProblem problem) {
         Diagnostic diagnostic = Diagnostic.at(problem.span(), code(problem.kind()), problem.message());
-        String note = problem.kind() == YamlProblem.Kind.DUPLICATE_KEY ? "the first one is here" : "it began here";
+        String note = problem.kind() == YamlProblem.Kind.DUPLICATE_KEY ? "first defined here" : "starts here";
         return problem.related()
                 .map(place -> diagnostic.withRelated(place, note))
                 .orElse(diagnostic);

@@ -6,7 +6,7 @@ import java.util.Optional;
 public record ComposeVersion(int minor) implements Comparable<ComposeVersion> {
     public static final ComposeVersion LATEST = new ComposeVersion(13);
 
-    /** The version a file names; {@code 3} and nothing mean the latest. Empty if we do not know it. */
+    /** Parses a version; {@code 3} and the empty string mean the latest. Returns empty for an unsupported version. */
     public static Optional<ComposeVersion> parse(String text) {
         if (text.isEmpty() || text.equals("3")) {
             return Optional.of(LATEST);

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes one tree in long forms of several files, and of those that they include or extend. Each file is read by itself:
- * variables, schema, long forms; then the services that it extends are laid under its own, what it includes is put
- * beside it, and it is merged over the files before it.
+ * Combines compose files, and the files they include or extend, into one normalized tree. Each file is interpolated,
+ * validated and normalized separately. Its {@code extends} and {@code include} keys are then resolved, and the result
+ * is merged over the preceding files.
  */
 final class Composition {
     private final Files files;
@@ -24,7 +24,7 @@ final class Composition {
     private boolean complete = true;
     private int read;
 
-    /** @param interpolate whether variables are replaced */
+    /** @param interpolate whether to interpolate variables */
     Composition(Files files, Reading reading, boolean interpolate, Diagnostics.Collector diagnostics) {
         this.files = files;
         this.reading = reading;
@@ -35,24 +35,24 @@ final class Composition {
     }
 
     /**
-     * One file in long forms, alone.
+     * One normalized file, before merging.
      *
-     * @param path absolute, or {@code -}
-     * @param sound as written, but for variables and what the schema refused
+     * @param path an absolute path, or {@code -}
+     * @param sound the tree after interpolation, without the values that the schema rejected
      */
     record Part(
             String path, ComposeReader.VersionedFile file, Yaml.Mapping sound, Yaml.Mapping normal, Context context) {}
 
-    /** Whether all files could be read: references into a file that could not are no mistake. */
+    /** Returns whether all files could be read. If not, unresolved references should not be reported. */
     boolean isComplete() {
         return complete;
     }
 
     /**
-     * All files as one tree.
+     * Merges all files into one tree.
      *
-     * @param names as the user gave them; relative ones are found from the current directory
-     * @param directory that relative paths in the files start from
+     * @param names as the user specified them; relative names resolve against the working directory
+     * @param directory the base directory for relative paths inside the files
      */
     Optional<Yaml.Mapping> compose(List<String> names, String directory, Environment environment) {
         return compose(names, directory, environment, List.of()).map(file -> ObjectDefaults.fill(file, directory));
@@ -84,12 +84,12 @@ final class Composition {
         return merged;
     }
 
-    /** Reads one file for itself. */
+    /** Reads one file without resolving {@code extends} or {@code include}. */
     Optional<Part> read(
             String name, String path, String directory, Environment environment, Interpolator interpolator) {
         if (read >= Limits.FILES) {
             diagnostics.add(Diagnostic.nowhere(
-                    Code.UNREADABLE_FILE, "more than " + Limits.FILES + " files, with those included"));
+                    Code.UNREADABLE_FILE, "more than " + Limits.FILES + " compose files, counting included files"));
             complete = false;
             return Optional.empty();
         }
@@ -117,13 +117,13 @@ final class Composition {
         return new Interpolator(environment, reading, diagnostics);
     }
 
-    /** Docker knows no such tags and merges as if they were not there. */
+    /** Docker does not support merge tags and ignores them. */
     MergeTags tags(Part part) {
         return part.context().reading() == Reading.OURS ? part.file().tags() : MergeTags.NONE;
     }
 
     void circle(Span place, String what) {
         diagnostics.add(
-                Diagnostic.at(place, Code.CIRCULAR_REFERENCE, what).withLabel("this leads back to where it started"));
+                Diagnostic.at(place, Code.CIRCULAR_REFERENCE, what).withLabel("this reference creates a cycle"));
     }
 }

@@ -19,8 +19,8 @@ import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 import tools.jackson.dataformat.yaml.util.StringQuotingChecker;
 
 /**
- * Prints the loaded file as {@code config} shows it: one YAML document that means the same wherever it is read. Keys are
- * sorted, but for the sections.
+ * Prints a loaded file for the {@code config} command, as one self-contained YAML document. Top-level sections have a
+ * fixed order; all other keys are sorted.
  */
 public final class ConfigPrinter {
     private static final List<String> SECTIONS =
@@ -35,12 +35,15 @@ public final class ConfigPrinter {
         this.doublesDollars = doublesDollars;
     }
 
-    /** The file as text, as it is; it ends with a line break. Where it is read again, a dollar may start a variable. */
+    /**
+     * Prints the file, ending with a line break. Dollar signs are not escaped, so they are interpolated if the output
+     * is loaded again.
+     */
     public static String print(Yaml.Mapping file) {
         return print(file, false);
     }
 
-    /** A file whose variables were replaced as text that means the same when it is read: a dollar in a value is doubled. */
+    /** Prints an interpolated file, doubling dollar signs in values so that the output loads to the same result. */
     public static String printReplaced(Yaml.Mapping file) {
         return print(file, true);
     }
@@ -65,7 +68,9 @@ public final class ConfigPrinter {
         });
     }
 
-    /** A collection that is being written; a stack of them instead of recursion, because extensions may be deep. */
+    /**
+     * A collection being written. An explicit stack replaces recursion because extension values can be deeply nested.
+     */
     private record Open(boolean mapping, Iterator<Yaml.Entry> left) {}
 
     private void write(Yaml.Mapping file) {
@@ -122,13 +127,13 @@ public final class ConfigPrinter {
             case ScalarValue.Bool(var bool) -> out.writeBoolean(bool);
             case ScalarValue.Int(var number) -> write(number);
             case ScalarValue.Real _ -> out.writeNumber(value.print());
-            // As a plain scalar: in quotes it would be read as text.
+            // Written unquoted, because a quoted timestamp would be read as a string.
             case ScalarValue.Timestamp timestamp -> out.writeNumber(timestamp.yaml());
             case ScalarValue.Text(var text) -> out.writeString(doublesDollars ? text.replace("$", "$$") : text);
         }
     }
 
-    /** Java prepares division for a large number, however small that is. */
+    /** Avoids initializing BigInteger's division code for small numbers. */
     private void write(BigInteger number) {
         if (number.bitLength() < Long.SIZE) {
             out.writeNumber(number.longValue());
@@ -149,7 +154,7 @@ public final class ConfigPrinter {
         return index < 0 ? SECTIONS.size() : index;
     }
 
-    /** Quotes what go-yaml, or an older reader, would not read as the same text. */
+    /** Quotes strings that go-yaml or an older YAML parser would read as a different value. */
     private static final class GoQuoting extends StringQuotingChecker.Default {
         private static final long serialVersionUID = 1;
 

@@ -8,9 +8,9 @@ import io.stackctl.yaml.Yaml;
 import java.util.Optional;
 
 /**
- * What forms need from the outside.
+ * The inputs that a {@link Form} needs besides its value.
  *
- * @param directory the absolute directory that relative paths of all files start from
+ * @param directory the absolute base directory for relative paths in all files
  */
 record Context(
         ComposeVersion version,
@@ -28,7 +28,7 @@ record Context(
         diagnostics.add(Diagnostic.at(span, code, message).withLabel(label));
     }
 
-    /** The path with a leading {@code ~} replaced by the user's home, and absolute. */
+    /** Resolves a path against the base directory. */
     String absolute(String path) {
         return PathNames.resolve(directory, path);
     }

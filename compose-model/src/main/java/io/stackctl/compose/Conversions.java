@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Where a value that came from variables stands for a number or a boolean. The list is Docker's; our own
- * reading adds every other field for which the schema allows a number or a boolean but no text.
+ * Converts interpolated strings to numbers or booleans where the key requires it. The rule list is Docker's; {@link
+ * Reading#OURS} also converts every other field whose schema allows a number or boolean but not a string.
  */
 final class Conversions {
     private static final List<Rule> RULES = List.of(
@@ -51,14 +51,14 @@ final class Conversions {
     record Converted(Yaml.Scalar scalar) implements Result {}
 
     /**
-     * The text is not what the place wants.
+     * The string cannot be converted to the required type.
      *
-     * @param wanted in words, as in {@code a whole number}
+     * @param wanted a description of the type, such as {@code an integer}
      */
     record Impossible(String wanted) implements Result {}
 
     private enum Kind {
-        WHOLE("a whole number"),
+        WHOLE("an integer"),
         REAL("a number"),
         BOOLEAN("true or false");
 

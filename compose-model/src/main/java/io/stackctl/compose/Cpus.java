@@ -5,15 +5,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Numbers of CPUs: a decimal number of at most nine digits after the point. */
+/** Parses CPU counts: decimal numbers with at most nine fractional digits. */
 public final class Cpus {
     private static final Pattern NUMBER = Pattern.compile("[+]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][-+]?[0-9]{1,2})?");
     private static final int DIGITS = 9;
 
-    /** A thousandth. */
+    /** The minimum, 0.001 CPU, in nano-CPUs. */
     private static final long LEAST = 1_000_000;
 
-    /** As people write them. Java takes 20 ms to begin with its decimal numbers. */
+    /** The common notation, parsed without BigDecimal, which takes 20 ms to initialize. */
     private static final Pattern PLAIN = Pattern.compile("([0-9]{1,6})(?:\\.([0-9]{0,9}))?");
 
     private Cpus() {}
@@ -22,12 +22,12 @@ public final class Cpus {
         return NUMBER.matcher(text).matches() ? Optional.of(new BigDecimal(text)) : Optional.empty();
     }
 
-    /** Whether it is certainly a number of CPUs that a task can have; others are to be looked at more closely. */
+    /** Returns whether the text is certainly a valid CPU count. A false result requires the full check. */
     static boolean isPlain(String text) {
         return PLAIN.matcher(text).matches() && nanos(text) >= LEAST;
     }
 
-    /** Billionths of a CPU. */
+    /** Returns the value in nano-CPUs. */
     public static long nanos(String text) {
         var plain = PLAIN.matcher(text);
         if (plain.matches()) {

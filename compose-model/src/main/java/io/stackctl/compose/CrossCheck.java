@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks that all of the file can be deployed: references resolve, files can be read, values lie within the bounds of the
- * cluster. Docker finds most of this after it has changed the cluster; here nothing has happened yet.
+ * Checks that a file can be deployed: references resolve, files are readable, and values are within the cluster's
+ * limits. Docker detects most of these errors only after it has started changing the cluster.
  */
 final class CrossCheck {
     private final ComposeFile file;
@@ -65,7 +65,7 @@ final class CrossCheck {
                     .flatMap(some -> some.stream().skip(1))
                     .forEach(pool -> diagnostics.add(
                             Diagnostic.at(pool.subnet().span(), Code.IGNORED_KEY, "a second subnet has no effect")
-                                    .withLabel("a network takes its addresses from the first")));
+                                    .withLabel("a network allocates addresses only from its first subnet")));
         }
     }
 
@@ -73,24 +73,23 @@ final class CrossCheck {
         String text = pool.subnet().value();
         Optional<Ipv6Subnet> subnet = Ipv6Subnet.parse(text);
         if (subnet.isEmpty()) {
-            refuse(pool.subnet(), "`" + text + "` is no IPv6 network", "write `fd00:1:2:3::/64`");
+            refuse(pool.subnet(), "`" + text + "` is not a valid IPv6 subnet", "use CIDR notation, such as `fd00:1:2:3::/64`");
         } else if (!network.ipv6()) {
             refuse(
                     pool.subnet(),
-                    "network `" + network.key() + "` has no IPv6 addresses",
-                    "write `enable_ipv6: true` beside `ipam`");
+                    "network `" + network.key() + "` does not have IPv6 enabled",
+                    "add `enable_ipv6: true` to the network");
         } else if (subnet.get().prefix() > Ipv6Subnet.LONGEST) {
             refuse(
                     pool.subnet(),
-                    "`" + text + "` is too small",
-                    "each IPv6 address ends with the IPv4 address of its container: write a prefix of "
-                            + Ipv6Subnet.LONGEST + " or less");
+                    "subnet `" + text + "` is too small",
+                    "each IPv6 address embeds the container's IPv4 address; use a prefix length of " + Ipv6Subnet.LONGEST + " or less");
         }
         Stream.of(pool.gateway(), pool.range())
                 .flatMap(Optional::stream)
                 .forEach(ignored -> diagnostics.add(
                         Diagnostic.at(ignored.span(), Code.IGNORED_KEY, "`" + ignored.value() + "` has no effect")
-                                .withLabel("IPv6 addresses follow from those of IPv4")));
+                                .withLabel("IPv6 addresses are derived from the IPv4 addresses")));
     }
 
     private void refuse(Located<String> place, String what, String remedy) {
@@ -103,15 +102,15 @@ final class CrossCheck {
         pool.gateway()
                 .filter(gateway -> Ipv4Address.parse(gateway.value()).isEmpty())
                 .ifPresent(gateway -> diagnostics.add(Diagnostic.at(
-                                gateway.span(), Code.INVALID_SUBNET, "`" + gateway.value() + "` is no IPv4 address")
-                        .withLabel("write an address of the subnet")));
+                                gateway.span(), Code.INVALID_SUBNET, "`" + gateway.value() + "` is not a valid IPv4 address")
+                        .withLabel("use an address in the subnet")));
     }
 
     private void subnet(Located<String> subnet) {
         if (Subnet.parse(subnet.value()).isEmpty()) {
             diagnostics.add(
-                    Diagnostic.at(subnet.span(), Code.INVALID_SUBNET, "`" + subnet.value() + "` is no IPv4 network")
-                            .withLabel("write `10.1.0.0/24`"));
+                    Diagnostic.at(subnet.span(), Code.INVALID_SUBNET, "`" + subnet.value() + "` is not a valid IPv4 subnet")
+                            .withLabel("use CIDR notation, such as `10.1.0.0/24`"));
         }
     }
 
@@ -120,7 +119,7 @@ final class CrossCheck {
             object.driver()
                     .filter(_ -> reading == Reading.OURS)
                     .ifPresent(driver -> diagnostics.add(Diagnostic.at(
-                                    driver.span(), Code.FORBIDDEN_KEY, "a " + kind + " from a driver is not supported")
+                                    driver.span(), Code.FORBIDDEN_KEY, kind + " drivers are not supported")
                             .withLabel("use `file`, or `external: true`")));
             if (!object.external()) {
                 driver(object);
@@ -139,17 +138,16 @@ final class CrossCheck {
         diagnostics.add(Diagnostic.at(
                         variable.span(),
                         Code.REQUIRED_VARIABLE,
-                        "the variable `" + variable.value() + "` with the content of " + kind + " `" + object.key()
-                                + "` is not set")
-                .withLabel("set it where the command runs"));
+                        "variable `" + variable.value() + "`, which provides the content of " + kind + " `" + object.key() + "`, is not set")
+                .withLabel("set it in the environment of this command"));
     }
 
     private void driver(FileObject object) {
         object.templateDriver()
                 .filter(driver -> reading == Reading.OURS && !driver.equals(ContentVersion.GOLANG))
                 .ifPresent(driver -> diagnostics.add(
-                        Diagnostic.at(object.span(), Code.INVALID_VALUE, "there is no template driver `" + driver + "`")
-                                .withLabel("write `template_driver: golang`")));
+                        Diagnostic.at(object.span(), Code.INVALID_VALUE, "unknown template driver `" + driver + "`")
+                                .withLabel("use `template_driver: golang`")));
     }
 
     private void content(String kind, FileObject object, Span place, byte[] content, int limit) {
@@ -159,9 +157,8 @@ final class CrossCheck {
                     .ifPresent(mistake -> diagnostics.add(Diagnostic.at(
                                     place,
                                     Code.INVALID_VALUE,
-                                    kind + " `" + object.key() + "` is no template, line " + mistake.line() + ": "
-                                            + (kind.equals("secret") ? mistake.reasonOfSecret() : mistake.reason()))
-                            .withLabel("correct it, or take `template_driver` away")));
+                                    kind + " `" + object.key() + "` is not a valid template: line " + mistake.line() + ": " + (kind.equals("secret") ? mistake.reasonOfSecret() : mistake.reason()))
+                            .withLabel("fix the template, or remove `template_driver`")));
         }
     }
 
@@ -169,7 +166,7 @@ final class CrossCheck {
         if (reading == Reading.OURS && (size == 0 || size >= limit)) {
             diagnostics.add(Diagnostic.at(
                             place, Code.INVALID_CONTENT_SIZE, kind + " `" + object.key() + "` has " + size + " bytes")
-                    .withLabel("it must have 1 to " + (limit - 1)));
+                    .withLabel("the size must be 1 to " + (limit - 1) + " bytes"));
         }
     }
 

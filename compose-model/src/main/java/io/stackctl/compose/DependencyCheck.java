@@ -9,8 +9,8 @@ import io.stackctl.diagnostic.Diagnostics;
 import java.util.Optional;
 
 /**
- * Tells of dependencies that nothing will wait for: of services that are not there, and those that close a circle. They are
- * no errors, as Docker deploys such files.
+ * Warns about dependencies that are ignored because they name an undefined service or form a cycle. These are not
+ * errors, because Docker deploys such files.
  */
 final class DependencyCheck {
     private final ComposeFile file;
@@ -33,8 +33,8 @@ final class DependencyCheck {
                             dependency,
                             name.equals(service.name())
                                     ? "service `" + name + "` depends on itself"
-                                    : "services `" + service.name() + "` and `" + name + "` wait for each other",
-                            Optional.of("neither waits; take one of the two dependencies away"));
+                                    : "services `" + service.name() + "` and `" + name + "` depend on each other",
+                            Optional.of("dependencies in a cycle are ignored; remove one to break the cycle"));
                 }
             }
         }
@@ -52,6 +52,6 @@ final class DependencyCheck {
 
     private void warn(Dependency dependency, String message, Optional<String> label) {
         diagnostics.add(Diagnostic.at(dependency.service().span(), Code.IGNORED_DEPENDENCY, message)
-                .withLabel(label.orElse("nothing is waited for")));
+                .withLabel(label.orElse("this dependency is ignored")));
     }
 }

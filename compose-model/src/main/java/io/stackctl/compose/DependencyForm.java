@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * {@code depends_on}: a list of names, which stays one so that Docker can read what {@code config} prints, or a mapping of
- * names to conditions.
+ * Normalizes {@code depends_on}, which is a list of names or a mapping of names to conditions. A list stays a list so
+ * that Docker can read the output of {@code config}.
  */
 final class DependencyForm {
     private static final String KEY = "depends_on";
@@ -45,19 +45,19 @@ final class DependencyForm {
                 : entry.with(CONDITION, Yaml.Scalar.text("service_started", entry.span()));
     }
 
-    /** Restarts follow a service's own policy alone. */
+    /** Drops {@code restart}: only a service's own restart policy restarts it. */
     private static Optional<Yaml> restart(Yaml value, Context context) {
         if (ValueReader.isTrue(value)) {
             context.warn(
                     value.span(),
                     Code.IGNORED_KEY,
                     "`restart` of a dependency has no effect in a stack",
-                    "only the first start waits for other services");
+                    "dependencies apply only to the first start of a service");
         }
         return Optional.empty();
     }
 
-    /** Both as a mapping, unless both are lists: then one list. */
+    /** Merges two lists into a list, and any other combination into a mapping. */
     static Yaml merge(Yaml base, Yaml over) {
         boolean lists = base instanceof Yaml.Sequence && over instanceof Yaml.Sequence;
         return lists ? Merger.deep(base, over) : Merger.deep(mapping(base), mapping(over));

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks what a service says about its tasks: modes, policies, limits. The bounds are those of Docker's manager. */
+/** Validates a service's modes, policies and resource limits, using the same bounds as a Docker swarm manager. */
 final class DeployCheck {
     private static final List<String> MODES = List.of("replicated", "global", "replicated-job", "global-job");
     private static final List<String> CONDITIONS = List.of("none", "on-failure", "any");
@@ -56,7 +56,7 @@ final class DeployCheck {
                     .ifPresent(restart -> report(
                             restart.span(),
                             Code.INVALID_RESTART,
-                            "`" + restart.value() + "` is no restart policy",
+                            "`" + restart.value() + "` is not a valid restart policy",
                             "use no, always, on-failure, on-failure:3 or unless-stopped"));
         }
         deploy.update().ifPresent(this::numbers);
@@ -71,7 +71,7 @@ final class DeployCheck {
         }
     }
 
-    /** Docker sends these as they are, and its manager refuses them. */
+    /** Checks values that Docker's CLI sends unchecked and its manager rejects. */
     private void whatTheManagerRefuses() {
         oneOf("endpoint_mode", deploy.endpointMode(), ENDPOINT_MODES);
         deploy.update().ifPresent(rollout -> oneOf("failure_action", rollout.failureAction(), FAILURE_ACTIONS));
@@ -97,12 +97,12 @@ final class DeployCheck {
             report(
                     given.span(),
                     Code.INVALID_DURATION,
-                    "`" + key + "` is no duration of " + GoDurations.print(least) + " or more",
-                    "write `30s`");
+                    "`" + key + "` must be a duration of at least " + GoDurations.print(least),
+                    "for example, `30s`");
         }
     }
 
-    /** It keeps a slot from running twice: what runs on each node by itself, or new beside old, cannot have one. */
+    /** A lease guarantees at most one running task per slot, so it requires replicated mode and stop-first order. */
     private void lease(Located<String> given) {
         pace("x-lease", given, Lease.LEAST);
         deploy.mode()
@@ -110,8 +110,8 @@ final class DeployCheck {
                 .ifPresent(mode -> report(
                         given.span(),
                         Code.CONFLICTING_KEYS,
-                        "`x-lease` does not fit mode `" + mode.value() + "`",
-                        "only tasks of a replicated service are moved to other nodes"));
+                        "`x-lease` cannot be used with mode `" + mode.value() + "`",
+                        "only tasks of a replicated service are rescheduled on other nodes"));
         Stream.of(deploy.update(), deploy.rollback())
                 .flatMap(Optional::stream)
                 .flatMap(rollout -> rollout.order().stream())
@@ -119,8 +119,8 @@ final class DeployCheck {
                 .forEach(order -> report(
                         order.span(),
                         Code.CONFLICTING_KEYS,
-                        "`order: start-first` runs two tasks of a slot at one time, and `x-lease` rules that out",
-                        "write `stop-first`"));
+                        "`x-lease` cannot be used with `order: start-first`, which runs two tasks in a slot at the same time",
+                        "use `stop-first`"));
     }
 
     private void mode() {
@@ -131,20 +131,20 @@ final class DeployCheck {
             report(
                     deploy.replicas().get().span(),
                     Code.INVALID_MODE,
-                    "`replicas` does not fit mode `" + mode + "`",
+                    "`replicas` cannot be used with mode `" + mode + "`",
                     "a " + mode + " service has one task on each node");
         }
     }
 
-    /** A rollback is never rolled back: Docker takes the word and pauses. */
+    /** A rollback is never rolled back. Docker accepts the value and pauses instead. */
     private void rollbackOfRollback(Deploy.Rollout rollout) {
         rollout.failureAction()
                 .filter(action -> action.value().equalsIgnoreCase("rollback"))
                 .ifPresent(action -> report(
                         action.span(),
                         Code.IGNORED_KEY,
-                        "a rollback that fails cannot be rolled back",
-                        "it pauses; write `pause` or `continue`"));
+                        "a failed rollback cannot be rolled back",
+                        "the rollback pauses instead; use `pause` or `continue`"));
     }
 
     private void numbers(Deploy.Rollout rollout) {
@@ -153,7 +153,7 @@ final class DeployCheck {
         rollout.maxFailureRatio()
                 .filter(ratio -> reading == Reading.OURS && (ratio.value() < 0 || ratio.value() > 1))
                 .ifPresent(ratio -> report(
-                        ratio.span(), Code.INVALID_NUMBER, "`max_failure_ratio` lies between 0 and 1", "0.1 is 10 %"));
+                        ratio.span(), Code.INVALID_NUMBER, "`max_failure_ratio` must be between 0 and 1", "0.1 means 10%"));
     }
 
     private void resources(Deploy.Resources resources) {
@@ -163,19 +163,19 @@ final class DeployCheck {
                 report(
                         cpus.span(),
                         Code.INVALID_RESOURCES,
-                        "`" + cpus.value() + "` is no number of CPUs",
-                        "write `0.5`");
+                        "`" + cpus.value() + "` is not a valid number of CPUs",
+                        "for example, `0.5`");
             } else if (reading == Reading.OURS
                     && number.get().signum() != 0
                     && number.get().compareTo(new BigDecimal("0.001")) < 0) {
-                report(cpus.span(), Code.INVALID_RESOURCES, "a task needs 0.001 CPU at least", "raise it");
+                report(cpus.span(), Code.INVALID_RESOURCES, "`cpus` must be at least 0.001", "increase the value");
             }
         });
         resources
                 .memory()
                 .filter(memory -> reading == Reading.OURS && memory.value() < LEAST_MEMORY)
                 .ifPresent(memory -> report(
-                        memory.span(), Code.INVALID_RESOURCES, "a task needs 4 MiB of memory at least", "raise it"));
+                        memory.span(), Code.INVALID_RESOURCES, "`memory` must be at least 4 MiB", "increase the value"));
     }
 
     private void constraint(Located<String> constraint) {
@@ -183,8 +183,8 @@ final class DeployCheck {
             report(
                     constraint.span(),
                     Code.INVALID_CONSTRAINT,
-                    "this is no constraint: " + why,
-                    "write `node.labels.zone==a` or `node.role!=manager`");
+                    "invalid placement constraint: " + why,
+                    "for example, `node.labels.zone==a` or `node.role!=manager`");
         }
     }
 
@@ -195,8 +195,8 @@ final class DeployCheck {
                         .ifPresent(duration -> report(
                                 duration.span(),
                                 Code.INVALID_HEALTHCHECK,
-                                "a time of a health check is 0 or 1ms at least",
-                                "raise it")));
+                                "a health check duration must be 0 or at least 1ms",
+                                "increase the value")));
     }
 
     private void ports() {
@@ -224,7 +224,7 @@ final class DeployCheck {
                     number == 0 ? Optional.empty() : Optional.ofNullable(published.putIfAbsent(key, port.span()));
             earlier.ifPresent(span -> diagnostics.add(
                     Diagnostic.at(port.span(), Code.DUPLICATE_PORT, "port " + key + " is published twice")
-                            .withRelated(span, "the first time is here")));
+                            .withRelated(span, "first published here")));
         }
     }
 
@@ -233,13 +233,13 @@ final class DeployCheck {
             report(
                     time.span(),
                     Code.INVALID_DURATION,
-                    "`x-park` lies between 0s and " + GoDurations.print(PortSpec.LONGEST_PARK),
-                    "write `30s`");
+                    "`x-park` must be between 0s and " + GoDurations.print(PortSpec.LONGEST_PARK),
+                    "for example, `30s`");
         }
         onlyForConnections(port, "x-park", time.span());
     }
 
-    /** Other ports are the engine's matter, or know no connections. */
+    /** Host-mode ports are handled by the engine, and only TCP has connections. */
     private void onlyForConnections(Port port, String key, Span place) {
         var mode = port.mode().map(Located::value).orElse("ingress");
         var protocol = port.protocol().map(Located::value).orElse("tcp");
@@ -247,8 +247,8 @@ final class DeployCheck {
             report(
                     place,
                     Code.CONFLICTING_KEYS,
-                    "`" + key + "` is for TCP ports in mode `ingress`",
-                    "this one is " + protocol + " in mode " + mode);
+                    "`" + key + "` requires a TCP port in mode `ingress`",
+                    "this port is " + protocol + " in mode " + mode);
         }
     }
 
@@ -257,7 +257,7 @@ final class DeployCheck {
                 .ifPresent(given -> report(
                         given.span(),
                         Code.INVALID_MODE,
-                        "`" + given.value() + "` is no `" + key + "`",
+                        "`" + given.value() + "` is not a valid value for `" + key + "`",
                         Suggestion.didYouMean(given.value(), allowed).orElse("use " + String.join(", ", allowed))));
     }
 

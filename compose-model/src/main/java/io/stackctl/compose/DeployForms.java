@@ -6,7 +6,7 @@ import io.stackctl.yaml.Yaml;
 import java.util.Map;
 import java.util.Optional;
 
-/** The long form of {@code deploy}. */
+/** Normalizes {@code deploy} to long syntax. */
 final class DeployForms {
     private static final Form ROLLOUT = Forms.mapping(Map.of(
             "delay", Forms::durationOrNothing,
@@ -53,7 +53,7 @@ final class DeployForms {
 
     private DeployForms() {}
 
-    /** Both keys are always there. */
+    /** Fills in {@code kind} and {@code value} if they are missing. */
     private static Optional<Yaml> discrete(Yaml value, Context context) {
         return DISCRETE.apply(value, context)
                 .flatMap(ValueReader::asMapping)

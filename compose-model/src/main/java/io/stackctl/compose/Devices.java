@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Devices of the node: {@code /dev/source[:/dev/target[:rwm]]}, or a mapping of the three. */
+/** Parses host devices: {@code /dev/source[:/dev/target[:rwm]]}, or a mapping of the same three parts. */
 final class Devices {
     private static final String ALL = "rwm";
     private static final int PARTS = 3;
 
     private Devices() {}
 
-    /** Each as one text. */
+    /** Normalizes each device to a string. */
     static Optional<Yaml> form(Yaml value, Context context) {
         List<Yaml> devices = new ArrayList<>();
         if (value instanceof Yaml.Sequence sequence) {
@@ -32,7 +32,7 @@ final class Devices {
                 + device.text("permissions").orElse(ALL);
     }
 
-    /** The device, or empty if the text names none that an engine can pass on by its path. */
+    /** Returns the device, or empty if the text is not a valid mapping of device paths. */
     static Optional<Device> parse(String text) {
         String[] parts = text.split(":", -1);
         boolean permissionsOnly = parts.length == 2 && isPermissions(parts[1]);

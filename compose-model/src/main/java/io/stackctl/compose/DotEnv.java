@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The text of a {@code .env} file, read as {@code docker compose} reads it: {@code NAME=value} or {@code NAME: value}, with
- * an optional {@code export}. Single quotes keep the value as it is, double quotes know escapes such as {@code \\n}, and both
- * may go over lines; a value without quotes ends at {@code  #}. Variables are replaced, but for single quotes. A name alone
- * takes the value that it has elsewhere.
+ * Parses a {@code .env} file as {@code docker compose} does: {@code NAME=value} or {@code NAME: value}, with an
+ * optional {@code export}. Single-quoted values are literal, double-quoted values support escapes such as {@code \\n},
+ * and both may span lines. An unquoted value ends at a {@code #} that follows a space. Variables are interpolated
+ * except in single quotes. A bare name takes its value from the outer environment.
  */
 final class DotEnv {
     private static final String ESCAPES = "abfnrtv\\\"";
@@ -26,7 +26,7 @@ final class DotEnv {
     private final List<Line> lines = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
 
-    /** What may be shown of the lines: names, never values. */
+    /** The file's text without values, which is safe to show in diagnostics. */
     private final StringBuilder shown = new StringBuilder();
 
     private int at;
@@ -37,7 +37,7 @@ final class DotEnv {
         this.outer = outer;
     }
 
-    /** A variable. Values may be secret: the text form shows the name only. */
+    /** A variable. The value may be secret, so {@code toString} returns only the name. */
     record Line(String name, String value, int number) {
         @Override
         public String toString() {
@@ -45,7 +45,7 @@ final class DotEnv {
         }
     }
 
-    /** A mistake, or something to know, about the statement that starts on this line. */
+    /** An error or warning about the statement that starts on this line. */
     record Note(Code code, int line, String message, String label) {}
 
     /** @param source the lines without the values, so that messages can show them */
@@ -54,12 +54,12 @@ final class DotEnv {
     /**
      * Parses a whole file.
      *
-     * @param outer variables from elsewhere, which win over those of this file where a value uses them
+     * @param outer outer variables, which take precedence over this file's variables during interpolation
      */
     static Parsed parse(int ordinal, String name, byte[] bytes, Function<String, Optional<String>> outer) {
         return switch (EnvText.decode(bytes)) {
             case EnvText.Undecodable(var line, var reason) -> {
-                Note note = new Note(Code.INVALID_ENV_FILE, line, reason, "this is no text");
+                Note note = new Note(Code.INVALID_ENV_FILE, line, reason, "this is not a valid text file");
                 yield new Parsed(Source.of(ordinal, name, ""), List.of(), List.of(note));
             }
             case EnvText.Decoded(var text) -> {
@@ -76,7 +76,7 @@ final class DotEnv {
         }
     }
 
-    /** Skips blank lines and comments; whether there is anything behind them. */
+    /** Skips blank lines and comments, and returns whether a statement follows. */
     private boolean toStatement() {
         while (at < text.length()) {
             char c = text.charAt(at);
@@ -107,7 +107,7 @@ final class DotEnv {
         if (!named || !(alone || text.charAt(at) == '=' || text.charAt(at) == ':')) {
             mistake(
                     started,
-                    "this line does not begin with the name of a variable",
+                    "this line does not start with a variable name",
                     "write NAME=value, or quote the value");
             toLineEnd();
             return;
@@ -142,19 +142,19 @@ final class DotEnv {
         }
         Optional<String> inner = quoted(quote);
         if (inner.isEmpty()) {
-            mistake(started, "the quote is not closed", "close it, or put the value into the other kind of quotes");
+            mistake(started, "unterminated quoted value", "add the closing quote, or use the other kind of quotes");
             return Optional.empty();
         }
         skipBlanks();
         if (at < text.length() && text.charAt(at) != '\n' && text.charAt(at) != '#') {
-            mistake(started, "there is text behind the closing quote", "put all of the value into the quotes");
+            mistake(started, "unexpected text after the closing quote", "put the whole value inside the quotes");
             toLineEnd();
             return Optional.empty();
         }
         return quote == '\'' ? inner : replace(inner.get(), started);
     }
 
-    /** What stands between this quote and the next that has no backslash before it. */
+    /** Reads up to the next unescaped quote. */
     private Optional<String> quoted(char quote) {
         StringBuilder out = new StringBuilder();
         at++;
@@ -177,7 +177,7 @@ final class DotEnv {
         return Optional.empty();
     }
 
-    /** What a backslash means in double quotes; before other characters it stands for itself. */
+    /** Decodes an escape in double quotes. An unknown escape keeps its backslash. */
     private void escape(StringBuilder out) {
         char c = text.charAt(at);
         int known = ESCAPES.indexOf(c);
@@ -195,7 +195,7 @@ final class DotEnv {
         step();
     }
 
-    /** Three digits behind the zero. */
+    /** Decodes the three octal digits after the zero. */
     private Optional<Character> octal() {
         String digits = text.substring(at + 1, Math.min(at + 4, text.length()));
         return digits.matches("[0-3][0-7]{2}") ? Optional.of((char) Integer.parseInt(digits, 8)) : Optional.empty();
@@ -209,20 +209,20 @@ final class DotEnv {
                 unset.forEach(use -> note(
                         Code.UNSET_VARIABLE,
                         started,
-                        "variable `" + use.name() + "` is not set: it becomes empty",
-                        "write `$$` for a dollar, or put the value into single quotes"));
+                        "variable `" + use.name() + "` is not set; defaulting to an empty string",
+                        "for a literal dollar sign, write `$$` or put the value in single quotes"));
                 yield Optional.of(replaced);
             }
             case Template.Malformed _ -> {
                 mistake(
                         started,
-                        "a `$` starts no variable",
-                        "write `$$` for a dollar, or put the value into single quotes");
+                        "invalid variable reference after `$`",
+                        "for a literal dollar sign, write `$$` or put the value in single quotes");
                 yield Optional.empty();
             }
             case Template.Missing missing -> {
                 String reason = missing.message().isEmpty() ? "" : ": " + missing.message();
-                mistake(started, "required variable `" + missing.name() + "` has no value" + reason, "set it");
+                mistake(started, "required variable `" + missing.name() + "` has no value" + reason, "set the variable");
                 yield Optional.empty();
             }
         };
@@ -256,7 +256,7 @@ final class DotEnv {
         }
     }
 
-    /** Any white space but a line feed. */
+    /** Returns whether the character is whitespace other than a line feed. */
     private static boolean isBlank(char c) {
         return c != '\n' && (Character.isWhitespace(c) || c == '\u0085' || c == '\u00A0');
     }

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Replaces the variables of a value in a {@code .env} file, by the rules of {@code docker compose} alone: docker stack reads
- * no such files, so none relies on the oddities that {@link Template} keeps. A name without braces ends where the name
- * ends, and what stands behind an operator may hold variables.
+ * Interpolates variables in a {@code .env} value, strictly by the rules of {@code docker compose}. {@code docker stack}
+ * does not read these files, so the quirks that {@link Template} preserves do not apply: an unbraced variable ends with
+ * its name, and an operand may contain variables.
  */
 final class DotEnvVariables {
     private static final String SIGNS = "-?+";
@@ -26,7 +26,7 @@ final class DotEnvVariables {
         this.variables = variables;
     }
 
-    /** The text, with those variables that nothing takes the place of. */
+    /** Returns the interpolated text and the unset variables that have no default. */
     static Result replace(String text, Function<String, Optional<String>> variables) {
         return Template.hasVariables(text)
                 ? new DotEnvVariables(variables).replace(text, Braces.of(text), 0)

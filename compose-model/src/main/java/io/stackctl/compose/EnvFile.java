@@ -5,28 +5,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file of {@code NAME=value} lines. Values are taken as they stand: no quotes, no variables, no comments behind them.
- * Lines that start with {@code #} and empty lines are left out.
+ * Parses a file of {@code NAME=value} lines. Values are literal: quotes, variables and trailing comments have no
+ * special meaning. Empty lines and lines that start with {@code #} are skipped.
  */
 public final class EnvFile {
-    /** A line longer than this is a mistake, as it is for Docker. */
+    /** The maximum line length, the same as Docker's. */
     private static final int LONGEST_LINE = 64 << 10;
 
     private EnvFile() {}
 
-    /** What reading a file came to. */
+    /** The result of parsing a file. */
     public sealed interface Result {}
 
-    /** The lines that hold variables. */
+    /** The lines that define variables. */
     public record Parsed(List<Line> lines) implements Result {}
 
-    /** {@code line}: counted from 1. */
+    /** A parse error at a 1-based line number. */
     public record Invalid(int line, String reason) implements Result {}
 
     /**
-     * A variable. Values may be secret: the text form shows the name only.
+     * A variable. The value may be secret, so {@code toString} returns only the name.
      *
-     * @param number of its line, counted from 1
+     * @param number the 1-based line number
      */
     public record Line(String name, Optional<String> value, int number) {
         public Line(String name, Optional<String> value) {
@@ -65,11 +65,11 @@ public final class EnvFile {
                 return new Invalid(i + 1, "no variable name before `=`");
             }
             if (name.chars().anyMatch(Character::isWhitespace)) {
-                // Anything else may be a part of a value, such as the second line of a private key.
+                // Any other text could be part of a secret value, such as the second line of a private key.
                 boolean printable = sign >= 0 && name.matches("(export\\s+)?[\\w.-]+\\s*");
                 return new Invalid(
                         i + 1,
-                        printable ? "the variable name `" + name + "` holds blanks" : "the line is not `NAME=value`");
+                        printable ? "the variable name `" + name + "` contains whitespace" : "the line is not in `NAME=value` format");
             }
             parsed.add(new Line(name, sign < 0 ? Optional.empty() : Optional.of(content.substring(sign + 1)), i + 1));
         }

@@ -57,16 +57,16 @@ final class EnvFileComparison {
             context.warn(
                     place,
                     Code.KEPT_QUOTES,
-                    at + "the quotes belong to the value of `" + line.name() + "`",
-                    "write `- path: ...` to have them taken off");
+                    at + "the quotes become part of the value of `" + line.name() + "`",
+                    "write `- path: ...` to have the quotes removed");
             return;
         }
         String name = line.name().split(":", 2)[0];
         context.warn(
                 place,
                 Code.ENV_FILE_DIFFERENCE,
-                at + "docker compose reads another value for `" + name + "`: " + reason(line.name(), value),
-                "write `- path: ...` to read it as docker compose does, and add `format: raw` to keep it as it is");
+                at + "docker compose reads a different value for `" + name + "`: " + reason(line.name(), value),
+                "write `- path: ...` to read it as docker compose does, or also add `format: raw` to keep the " + "literal value");
     }
 
     private static String reason(String name, String value) {

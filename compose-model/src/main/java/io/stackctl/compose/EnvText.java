@@ -2,13 +2,13 @@ package io.stackctl.compose;
 
 import io.stackctl.yaml.TextDecoder;
 
-/** The text of an env file, whatever editor or shell wrote it: its encoding and its line ends make no difference. */
+/** Decodes an env file, normalizing its encoding and line endings. */
 final class EnvText {
     private EnvText() {}
 
     sealed interface Result {}
 
-    /** Lines end with a line feed alone. */
+    /** The decoded text, with LF line endings. */
     record Decoded(String text) implements Result {
         @Override
         public String toString() {
@@ -16,7 +16,7 @@ final class EnvText {
         }
     }
 
-    /** {@code line}: counted from 1. */
+    /** A decoding error at a 1-based line number. */
     record Undecodable(int line, String reason) implements Result {}
 
     static Result decode(byte[] bytes) {

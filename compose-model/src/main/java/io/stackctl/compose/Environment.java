@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The variables that compose files may use. Values may be secret: the text form shows names only. */
+/** The variables available for interpolation. Values may be secret, so {@code toString} shows only names. */
 public record Environment(SortedMap<String, Variable> variables) {
     private static final String PROCESS = "the environment";
 
@@ -17,7 +17,7 @@ public record Environment(SortedMap<String, Variable> variables) {
     /**
      * A variable's value and where it was set.
      *
-     * @param origin in words for the user, as in {@code the environment} or {@code .env:3}
+     * @param origin a description for the user, such as {@code the environment} or {@code .env:3}
      */
     public record Variable(String value, String origin) {
         @Override
@@ -30,7 +30,7 @@ public record Environment(SortedMap<String, Variable> variables) {
         return of(Map.of());
     }
 
-    /** The variables of the process that runs the command. */
+    /** Creates an environment from the variables of the CLI process. */
     public static Environment of(Map<String, String> variables) {
         SortedMap<String, Variable> named = new TreeMap<>();
         variables.forEach((name, value) -> named.put(name, new Variable(value, PROCESS)));
@@ -41,7 +41,7 @@ public record Environment(SortedMap<String, Variable> variables) {
         return variable(name).map(Variable::value);
     }
 
-    /** The value only if the process has it, not if it comes from an env file. */
+    /** Returns the value only if it comes from the process environment rather than an env file. */
     Optional<String> ofProcess(String name) {
         return variable(name)
                 .filter(variable -> variable.origin().equals(PROCESS))

@@ -11,13 +11,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The files that give variables to compose files: those that the user names, or else {@code .env} beside the first
- * compose file. What the process has set wins over them, and a later file over an earlier one.
+ * Reads the env files that supply variables for interpolation: the files the user specified, or else {@code .env} next
+ * to the first compose file. The process environment overrides all files, and a later file overrides an earlier one.
  */
 public final class EnvironmentFiles {
     private static final String STANDARD_NAME = ".env";
 
-    /** Ordinals of these files in messages come before those of compose files. */
+    /** Diagnostics for env files sort before diagnostics for compose files. */
     private static final int FIRST_ORDINAL = -1_000;
 
     private final Environment process;
@@ -31,9 +31,9 @@ public final class EnvironmentFiles {
     }
 
     /**
-     * What the files gave.
+     * The result of reading the env files.
      *
-     * @param environment of the process and the files together
+     * @param environment the variables of the process and the files combined
      */
     public record Read(Environment environment, Diagnostics diagnostics) {}
 
@@ -70,7 +70,7 @@ public final class EnvironmentFiles {
                                 source.start(),
                                 Code.DOT_ENV_READ,
                                 "variables are read from `.env`, which docker ignores")
-                        .withLabel("`--env-file .env` says that this is meant"));
+                        .withLabel("pass `--env-file .env` to make this explicit"));
             }
         }
     }

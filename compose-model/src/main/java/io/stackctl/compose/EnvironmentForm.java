@@ -12,14 +12,14 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 
 /**
- * The long form of {@code environment}: a mapping in which the variables of {@code env_file} come first, then the
- * service's own, each later one winning. A variable without value, or with an empty one, takes the value it has where
- * the command runs, if it has one there.
+ * Normalizes {@code environment} to a mapping. Variables from {@code env_file} come first, then the service's own, and
+ * later definitions win. A variable with no value or an empty value takes its value from the CLI's environment, if it
+ * is set there.
  */
 final class EnvironmentForm {
     private EnvironmentForm() {}
 
-    /** {@code k: v} or a list of {@code k=v}; a key without value has null. */
+    /** Accepts {@code k: v} or a list of {@code k=v}. A key without a value maps to null. */
     static Optional<Yaml> unresolved(Yaml value, Context context) {
         SequencedMap<String, Yaml.Entry> variables = new LinkedHashMap<>();
         switch (value) {
@@ -36,7 +36,7 @@ final class EnvironmentForm {
                     Optional<String> given = sign < 0 ? Optional.empty() : Optional.of(text.substring(sign + 1));
                     put(variables, name, given, new Yaml.Key(name, item.span()), item);
                 });
-            case Yaml.Scalar _ -> {} // the schema refused it
+            case Yaml.Scalar _ -> {} // already rejected by the schema
         }
         return variables.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Mapping(variables, value.span()));
     }
@@ -57,7 +57,7 @@ final class EnvironmentForm {
         return files.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Sequence(files, value.span()));
     }
 
-    /** The service with its env files read into its environment. */
+    /** Returns the service with its env files merged into its environment. */
     static Yaml.Mapping resolve(Yaml.Mapping service, Context context) {
         SequencedMap<String, Yaml.Entry> variables = new LinkedHashMap<>();
         ValueReader reader = ValueReader.of(service);
@@ -75,7 +75,10 @@ final class EnvironmentForm {
         return service.with("environment", new Yaml.Mapping(variables, reader.valueSpan("environment")));
     }
 
-    /** What a value in an env file may use: the command's variables, then the service's own, then those of earlier files. */
+    /**
+     * Looks up a variable for an env file: first in the CLI's environment, then in the service's, then in earlier
+     * files.
+     */
     private static Optional<String> variable(
             String name, ValueReader service, SequencedMap<String, Yaml.Entry> earlier, Context context) {
         return context.environment()
@@ -102,7 +105,7 @@ final class EnvironmentForm {
                     Code.EMPTY_VALUE_FILLED,
                     "`" + name
                             + "` is empty here, but takes its value from the shell's environment, as with docker stack",
-                    "write `" + name + "` without a value to pass it on, or unset it in the shell");
+                    "write `" + name + "` without a value to inherit it, or unset it in the shell");
         }
         return found.<Yaml>map(text -> Yaml.Scalar.text(text, value.span())).orElse(value);
     }
@@ -133,7 +136,7 @@ final class EnvironmentForm {
                                 path + ":" + line + ": " + reason,
                                 longFormReads
                                         ? "write `- path: " + written + "` to read the file as docker compose does"
-                                        : "this file has a mistake");
+                                        : "fix this line of the file");
                         yield List.of();
                     }
                     case EnvFile.Parsed(var lines) -> {
@@ -146,7 +149,7 @@ final class EnvironmentForm {
         };
     }
 
-    /** The grammar of {@code .env}, which the long form has unless it says {@code format: raw}. */
+    /** Parses with {@code .env} syntax, which the long form uses unless it specifies {@code format: raw}. */
     private static List<Yaml.Entry> quoted(
             Files.Content.Found found,
             String path,
@@ -164,7 +167,7 @@ final class EnvironmentForm {
                 .toList();
     }
 
-    /** A bare name that is not set here is dropped: that is how env files differ from {@code environment}. */
+    /** Drops a bare name that is not set, unlike {@code environment}, which keeps it. */
     private static List<Yaml.Entry> entries(List<EnvFile.Line> lines, Yaml place, Context context) {
         List<Yaml.Entry> entries = new ArrayList<>();
         for (EnvFile.Line line : lines) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** Lays services under those that extend them, in the same file or in another. */
+/** Resolves {@code extends}: merges each service over its base service, which may be in another file. */
 final class Extension {
     private final Composition composition;
     private final Merger merger;
@@ -31,7 +31,7 @@ final class Extension {
         this.diagnostics = diagnostics;
     }
 
-    /** The file in long forms with every service that extends another laid over it. */
+    /** Returns the normalized file with every {@code extends} resolved. */
     Yaml.Mapping resolve(Composition.Part part) {
         parts.put(part.path(), Optional.of(part));
         Optional<Yaml.Mapping> written = part.normal().get("services").flatMap(ValueReader::asMapping);
@@ -53,7 +53,7 @@ final class Extension {
                 .with("services", new Yaml.Mapping(services, written.get().span()));
     }
 
-    /** @param road of the services that led here, as {@code path service} */
+    /** @param road the chain of services being resolved, each as {@code path service} */
     private Optional<Yaml.Mapping> service(Composition.Part part, String name, List<String> road) {
         YamlPath path = YamlPath.of("services", name);
         Optional<Yaml.Mapping> own = path.find(part.normal()).flatMap(ValueReader::asMapping);
@@ -74,7 +74,7 @@ final class Extension {
                 .or(() -> own);
     }
 
-    /** The base without what the tags of the extending service take away. */
+    /** Returns the base service without the values that the extending service resets or overrides. */
     private static Yaml.Mapping at(MergeTags tags, String name, Yaml.Mapping base) {
         Yaml.Mapping services =
                 Yaml.Mapping.of(List.of(new Yaml.Entry(new Yaml.Key(name, base.span()), base)), base.span());
@@ -96,10 +96,9 @@ final class Extension {
             diagnostics.add(Diagnostic.at(
                             target.span(),
                             Code.UNDEFINED_REFERENCE,
-                            "there is no service `" + target.service() + "` to extend")
+                            "cannot extend undefined service `" + target.service() + "`")
                     .withLabel(Suggestion.didYouMean(target.service(), names)
-                            .orElse("it must be in `"
-                                    + part.file().root().span().source().name() + "`")));
+                            .orElse("define it in `" + part.file().root().span().source().name() + "`")));
             return Optional.empty();
         }
         return service(part, target.service(), road);
@@ -119,7 +118,7 @@ final class Extension {
         return parts.getOrDefault(target.path(), Optional.empty());
     }
 
-    /** A service of a file. */
+    /** The service that an {@code extends} refers to. */
     private record Target(String path, String service, Span span) {}
 
     private static Target target(Composition.Part part, Yaml written) {

@@ -1,11 +1,11 @@
 package io.stackctl.compose;
 
-/** The files of the machine the command runs on, as this module may see them. */
+/** Provides this module's access to files on the host that runs the CLI. */
 public interface Files {
-    /** The name that stands for the standard input. */
+    /** The file name that means standard input. */
     String STANDARD_INPUT = "-";
 
-    /** The absolute path of the current directory. */
+    /** Returns the absolute path of the working directory. */
     String workingDirectory();
 
     /**
@@ -16,9 +16,9 @@ public interface Files {
      */
     Content read(String path);
 
-    /** What reading a file gives. */
+    /** The result of reading a file. */
     sealed interface Content {
-        /** The content, which may be secret: the text form shows its size only. */
+        /** The content of a file. It may be secret, so {@code toString} shows only its size. */
         final class Found implements Content {
             private final byte[] bytes;
 
@@ -39,7 +39,7 @@ public interface Files {
         /**
          * The file could not be read.
          *
-         * @param reason in words for the user, as in {@code no such file or directory}
+         * @param reason a description for the user, such as {@code no such file or directory}
          */
         record Failed(String reason) implements Content {}
     }

@@ -10,25 +10,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keys of older formats that a stack cannot honour; each with what to write in its stead. */
+/** Rejects keys of older formats that stacks do not support, and suggests a replacement for each. */
 final class ForbiddenKeys {
     private static final String LIMITS = "set resource limits under `deploy.resources`";
 
     static final Map<String, String> REMEDIES = Map.of(
             "volume_driver", "define the volume under the top-level `volumes` with its `driver`",
-            "volumes_from", "define a volume under the top-level `volumes` and name it in each service",
+            "volumes_from", "define a volume under the top-level `volumes` and mount it in each service",
             "cpu_quota", LIMITS,
             "cpu_shares", LIMITS,
             "cpuset", LIMITS,
             "memswap_limit", LIMITS);
 
-    /** Docker forbids these too. */
+    /** Keys that only Docker rejects. */
     private static final Map<String, String> REMEDIES_OF_PEER =
-            Map.of("extends", "write the service out, or use a YAML anchor and `<<`", "mem_limit", LIMITS);
+            Map.of("extends", "define the service in full, or use a YAML anchor and `<<`", "mem_limit", LIMITS);
 
     private ForbiddenKeys() {}
 
-    /** The file without the forbidden keys, each of them reported. */
+    /** Reports each forbidden key and returns the file without them. */
     static Yaml.Mapping check(Yaml.Mapping file, Reading reading, Diagnostics.Collector diagnostics) {
         List<YamlPath> found = new ArrayList<>();
         file.get("services")

@@ -4,8 +4,8 @@ import io.stackctl.yaml.Yaml;
 import java.util.Optional;
 
 /**
- * Brings a value to the one form that the phases after this know: the form {@code config} prints. Empty means that the
- * value says nothing, as {@code false}, {@code ""} and {@code []} do, and is left out.
+ * Normalizes a value to the canonical form that later phases expect and {@code config} prints. An empty result means
+ * that the value is omitted, as {@code false}, {@code ""} and {@code []} are.
  */
 @FunctionalInterface
 interface Form {

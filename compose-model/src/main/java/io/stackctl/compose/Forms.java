@@ -15,84 +15,84 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 
-/** Forms of plain values, lists and mappings, out of which those of the sections are made. */
+/** Normalizers for scalars, lists and mappings, from which the normalizers for sections are built. */
 final class Forms {
     private static final BigInteger LARGEST = BigInteger.valueOf(Long.MAX_VALUE);
 
     private Forms() {}
 
-    /** Text; the empty text says nothing. */
+    /** A string; omitted if empty. */
     static Optional<Yaml> text(Yaml value, Context context) {
         return print(value).filter(text -> !text.isEmpty()).map(text -> Yaml.Scalar.text(text, value.span()));
     }
 
-    /** A boolean whose {@code false} says nothing. */
+    /** A boolean; omitted if {@code false}. */
     static Optional<Yaml> flag(Yaml value, Context context) {
         return Optional.of(value).filter(given -> ValueReader.isTrue(given));
     }
 
-    /** Kept as it is, {@code false} and 0 too. */
+    /** Any value, unchanged, including {@code false} and 0. */
     static Optional<Yaml> asIs(Yaml value, Context context) {
         return Optional.of(value);
     }
 
-    /** A whole number of 0 or more; 0 counts. */
+    /** A non-negative integer; 0 is kept. */
     static Optional<Yaml> count(Yaml value, Context context) {
         return whole(value, context)
                 .filter(number -> {
                     if (number.signum() < 0) {
-                        context.refuse(value.span(), Code.INVALID_NUMBER, "this must not be negative", "use 0 or more");
+                        context.refuse(value.span(), Code.INVALID_NUMBER, "the value must not be negative", "use 0 or more");
                     }
                     return number.signum() >= 0;
                 })
                 .map(number -> Yaml.Scalar.number(number.longValue(), value.span()));
     }
 
-    /** A whole number; 0 says nothing. */
+    /** An integer; omitted if 0. */
     static Optional<Yaml> numberOrNothing(Yaml value, Context context) {
         return whole(value, context)
                 .filter(number -> number.signum() != 0)
                 .map(number -> Yaml.Scalar.number(number.longValue(), value.span()));
     }
 
-    /** A whole number; 0 counts. */
+    /** An integer; 0 is kept. */
     static Optional<Yaml> number(Yaml value, Context context) {
         return whole(value, context).map(number -> Yaml.Scalar.number(number.longValue(), value.span()));
     }
 
-    /** A number; 0 says nothing. */
+    /** A number; omitted if 0. */
     static Optional<Yaml> ratio(Yaml value, Context context) {
         return isDate(value, context)
                 ? Optional.empty()
                 : Optional.of(value).filter(given -> !given(given).equals("0"));
     }
 
-    /** A duration, printed as Go does; zero counts. */
+    /** A duration in Go's format; zero is kept. */
     static Optional<Yaml> duration(Yaml value, Context context) {
         return GoDurations.parse(given(value))
                 .map(duration -> Yaml.Scalar.text(GoDurations.print(duration), value.span()));
     }
 
-    /** A duration; zero says nothing. */
+    /** A duration; omitted if zero. */
     static Optional<Yaml> durationOrNothing(Yaml value, Context context) {
         return GoDurations.parse(given(value))
                 .filter(duration -> !duration.equals(Duration.ZERO))
                 .map(duration -> Yaml.Scalar.text(GoDurations.print(duration), value.span()));
     }
 
-    /** A size, printed as a number of bytes in text; zero says nothing. */
+    /** A size, as a string of the byte count; omitted if zero. */
     static Optional<Yaml> size(Yaml value, Context context) {
         String text = given(value);
         OptionalLong bytes = context.reading() == Reading.PEER ? Sizes.parseAsPeer(text) : Sizes.parse(text);
         if (bytes.isEmpty()) {
-            return context.refuse(value.span(), Code.INVALID_SIZE, "this is no size", "write `64M`, `1.5G`, `4096`");
+            return context.refuse(value.span(), Code.INVALID_SIZE, "invalid size", "for example, `64M`, `1.5G` or `4096`");
         }
         return bytes.getAsLong() == 0
                 ? Optional.empty()
                 : Optional.of(Yaml.Scalar.text(Long.toString(bytes.getAsLong()), value.span()));
     }
 
-    /** A size as a number of bytes; zero says nothing. */
+    /** A size, as a number of bytes; omitted if zero. */
     static Optional<Yaml> bytes(Yaml value, Context context) {
         if (!(value instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text)) {
             return numberOrNothing(value, context);
@@ -100,18 +100,18 @@ final class Forms {
         return size(value, context).map(bytes -> Yaml.Scalar.number(Long.parseLong(given(bytes)), value.span()));
     }
 
-    /** A form of a key that Docker drops without a word. */
+    /** Wraps the form of a key that Docker silently drops. */
     static Form ours(Form form) {
         return (value, context) -> {
             if (context.reading() == Reading.OURS) {
                 return form.apply(value, context);
             }
-            context.warn(value.span(), Code.IGNORED_KEY, "this means nothing here", "it is ignored");
+            context.warn(value.span(), Code.IGNORED_KEY, "this value is not supported here", "it is ignored");
             return Optional.empty();
         };
     }
 
-    /** One text or a list of them; numbers become text. */
+    /** A string or a list of strings; numbers are converted to strings. */
     static Optional<Yaml> texts(Yaml value, Context context) {
         List<Yaml> items = switch (value) {
             case Yaml.Sequence sequence -> sequence.items();
@@ -123,7 +123,7 @@ final class Forms {
         return texts.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Sequence(texts, value.span()));
     }
 
-    /** A command line, split as a shell does, or a list of words. */
+    /** A command line, split with shell rules, or a list of arguments. */
     static Optional<Yaml> command(Yaml value, Context context) {
         if (!(value instanceof Yaml.Scalar scalar)) {
             return texts(value, context);
@@ -131,14 +131,14 @@ final class Forms {
         Optional<List<String>> words = ShellWords.split(given(scalar));
         if (words.isEmpty()) {
             return context.refuse(
-                    value.span(), Code.INVALID_COMMAND, "a quote or `\\` in this command is not finished", "here");
+                    value.span(), Code.INVALID_COMMAND, "this command has an unclosed quote or a trailing `\\`", "here");
         }
         List<Yaml> texts = new ArrayList<>();
         words.get().forEach(word -> texts.add(Yaml.Scalar.text(word, value.span())));
         return texts.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Sequence(texts, value.span()));
     }
 
-    /** {@code k: v} or a list of {@code k=v}; a key without value has the empty text. */
+    /** A mapping or a list of {@code k=v}; a key without a value maps to the empty string. */
     static Optional<Yaml> pairs(Yaml value, Context context) {
         SequencedMap<String, Yaml.Entry> pairs = new LinkedHashMap<>();
         switch (value) {
@@ -157,25 +157,25 @@ final class Forms {
                     String key = sign < 0 ? text : text.substring(0, sign);
                     put(pairs, new Yaml.Key(key, item.span()), sign < 0 ? "" : text.substring(sign + 1), item.span());
                 });
-            case Yaml.Scalar _ -> {} // the schema refused it
+            case Yaml.Scalar _ -> {} // already rejected by the schema
         }
         return pairs.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Mapping(pairs, value.span()));
     }
 
-    /** A mapping of known keys; an empty one counts. */
+    /** A mapping of known keys; kept even if empty. */
     static Form mapping(Map<String, Form> keys) {
         return (value, context) ->
                 value instanceof Yaml.Mapping mapping ? Optional.of(apply(mapping, keys, context)) : Optional.empty();
     }
 
-    /** A mapping of known keys; an empty one says nothing. */
+    /** A mapping of known keys; omitted if empty. */
     static Form group(Map<String, Form> keys) {
         return (value, context) -> value instanceof Yaml.Mapping mapping
                 ? Optional.<Yaml>of(apply(mapping, keys, context)).filter(Forms::isNotEmpty)
                 : Optional.empty();
     }
 
-    /** A list in which each item has this form; an empty one says nothing. */
+    /** A list whose items have the given form; omitted if empty. */
     static Form list(Form item) {
         return (value, context) -> {
             if (!(value instanceof Yaml.Sequence sequence)) {
@@ -187,7 +187,7 @@ final class Forms {
         };
     }
 
-    /** Keys that are in no table are kept if they are extensions; others are left out with a warning. */
+    /** Normalizes the known keys and drops the others, with a warning unless they are extension fields. */
     static Yaml.Mapping apply(Yaml.Mapping mapping, Map<String, Form> keys, Context context) {
         List<Yaml.Entry> entries = new ArrayList<>();
         mapping.entries().forEach((key, entry) -> {
@@ -195,7 +195,7 @@ final class Forms {
             if (form != null) {
                 form.apply(entry.value(), context).ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)));
             } else if (!key.startsWith("x-")) {
-                context.warn(entry.key().span(), Code.IGNORED_KEY, "`" + key + "` means nothing here", "it is ignored");
+                context.warn(entry.key().span(), Code.IGNORED_KEY, "`" + key + "` is not supported here", "it is ignored");
             }
         });
         return Yaml.Mapping.of(entries, mapping.span());
@@ -205,7 +205,7 @@ final class Forms {
         return !(value instanceof Yaml.Mapping mapping) || !mapping.entries().isEmpty();
     }
 
-    /** The value as text; empty for null and for collections. */
+    /** Returns the value as a string, or empty for null and collections. */
     static Optional<String> print(Yaml value) {
         return value instanceof Yaml.Scalar scalar && !scalar.isNull()
                 ? Optional.of(scalar.value().print())
@@ -228,17 +228,17 @@ final class Forms {
                 Optional.<BigInteger>empty();
         };
         if (number.isPresent() && number.get().abs().compareTo(LARGEST) > 0) {
-            context.refuse(value.span(), Code.INVALID_NUMBER, "this number is too large", "it has more than 63 bits");
+            context.refuse(value.span(), Code.INVALID_NUMBER, "this number is too large", "it must fit in a signed 64-bit integer");
             return Optional.empty();
         }
         return number;
     }
 
-    /** The schema takes a date for a number where Docker's does. */
+    /** Rejects a date, which the schema accepts as a number wherever Docker's schema does. */
     private static boolean isDate(Yaml value, Context context) {
         boolean date = value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Timestamp;
         if (date) {
-            context.refuse(value.span(), Code.WRONG_TYPE, "this must be a number, not a date", "write a number");
+            context.refuse(value.span(), Code.WRONG_TYPE, "the value must be a number, not a date", "write a number");
         }
         return date;
     }

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as Go writes them: {@code 1m30s}, {@code 1.5h}, {@code -5s}, {@code 0}. */
+/** Parses and prints durations in Go's format: {@code 1m30s}, {@code 1.5h}, {@code -5s}, {@code 0}. */
 public final class GoDurations {
     private static final Pattern PART = Pattern.compile("(\\d++(?:\\.\\d*+)?|\\.\\d++)(ns|us|µs|μs|ms|s|m|h)");
     private static final BigInteger LONGEST = BigInteger.valueOf(Long.MAX_VALUE);
 
-    /** On either side of the point: more are too many, or say nothing. */
+    /** The maximum digits on each side of the point. More would overflow or be insignificant. */
     private static final int DIGITS = 40;
 
     private GoDurations() {}
 
-    /** The duration, or empty if the text is none or is longer than 292 years. */
+    /** Returns the duration, or empty if the text is invalid or exceeds 292 years. */
     public static Optional<Duration> parse(String text) {
         boolean negative = text.startsWith("-");
         String body = negative || text.startsWith("+") ? text.substring(1) : text;
@@ -40,7 +40,7 @@ public final class GoDurations {
         return Optional.of(Duration.ofNanos(negative ? -nanos.longValue() : nanos.longValue()));
     }
 
-    /** Whole nanoseconds: the rest of each part is lost, as in Go. */
+    /** Truncates each component to whole nanoseconds, as Go does. */
     private static BigInteger nanos(String number, long unit) {
         int point = number.indexOf('.');
         var whole = point < 0 ? number : number.substring(0, point);
@@ -52,7 +52,7 @@ public final class GoDurations {
         return fraction.isEmpty() ? digits : digits.divide(BigInteger.TEN.pow(fraction.length()));
     }
 
-    /** The text Go prints: {@code 1m30s}, {@code 1.5s}, {@code 250ms}, {@code 0s}. */
+    /** Formats a duration as Go does: {@code 1m30s}, {@code 1.5s}, {@code 250ms}, {@code 0s}. */
     public static String print(Duration duration) {
         long nanos = Math.abs(duration.toNanos());
         String sign = duration.isNegative() ? "-" : "";

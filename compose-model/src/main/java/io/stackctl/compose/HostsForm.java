@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The long form of {@code extra_hosts}: a list of {@code name:address}; a mapping is sorted, a list keeps its order. */
+/** Normalizes {@code extra_hosts} to a list of {@code name:address}. A mapping is sorted; a list keeps its order. */
 final class HostsForm {
     private HostsForm() {}
 
@@ -23,12 +23,12 @@ final class HostsForm {
                 hosts.sort(Comparator.comparing(Forms::given));
             }
             case Yaml.Sequence sequence -> sequence.items().forEach(item -> fromText(item, hosts, context));
-            case Yaml.Scalar _ -> {} // the schema refused it
+            case Yaml.Scalar _ -> {} // already rejected by the schema
         }
         return hosts.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Sequence(hosts, value.span()));
     }
 
-    /** A key without a value is no host to Docker, which also prints a number as Go prints one where it wants text. */
+    /** Docker skips a key without a value, and renders a number with Go's {@code %s} mismatch syntax. */
     private static Optional<String> address(Yaml value, Context context) {
         if (context.reading() == Reading.OURS) {
             return Optional.of(Forms.given(value));

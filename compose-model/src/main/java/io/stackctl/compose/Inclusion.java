@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Puts the files that a file includes beside it: each group is read from its own directory, with its own variables. */
+/** Resolves {@code include}. Each entry is read relative to its own directory and with its own variables. */
 final class Inclusion {
     private static final Set<String> SECTIONS = Set.of("services", "networks", "volumes", "secrets", "configs");
     private static final String ENV_FILE = ".env";
@@ -27,10 +27,10 @@ final class Inclusion {
     }
 
     /**
-     * The file with all that it includes.
+     * Returns the file combined with everything that it includes.
      *
-     * @param normal the file in long forms
-     * @param within paths of the files that led here, this one last
+     * @param normal the normalized file
+     * @param within the paths of the including files, ending with this file
      */
     Yaml.Mapping add(Yaml.Mapping normal, Composition.Part part, List<String> within) {
         Yaml.Mapping whole = normal;
@@ -65,7 +65,7 @@ final class Inclusion {
         return composition.compose(paths, directory, environment(directory, envFiles), within);
     }
 
-    /** One text or a list of them. */
+    /** Reads a string or a list of strings. */
     private static List<String> texts(ValueReader form, String key) {
         List<String> list = form.texts(key);
         return list.isEmpty() ? form.text(key).stream().toList() : list;
@@ -104,9 +104,9 @@ final class Inclusion {
                 diagnostics.add(Diagnostic.at(
                                 own.get().key().span(),
                                 Code.CONFLICTING_KEYS,
-                                "`" + entry.key().name() + "` is in `" + section + "` of an included file too")
-                        .withLabel("an included file cannot be changed here: give it another name")
-                        .withRelated(entry.key().span(), "the included one is here"));
+                                "`" + entry.key().name() + "` is also defined in `" + section + "` of an included file")
+                        .withLabel("included definitions cannot be overridden; use a different name")
+                        .withRelated(entry.key().span(), "the included definition is here"));
             }
         }
         return Yaml.Mapping.of(all, ours.span());

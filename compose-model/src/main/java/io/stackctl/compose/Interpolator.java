@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Replaces variables in the values of a file: all of them, extension fields too, but no keys and not {@code version}.
- * A value that had variables is then turned into a number or a boolean where the format wants one; a value that had none
- * is left to the schema, so {@code replicas: "3"} stays a mistake.
+ * Interpolates variables in all values of a file, including extension fields, but not in keys or {@code version}. An
+ * interpolated value is converted to a number or boolean where the format requires one. Other values are left to the
+ * schema, so {@code replicas: "3"} remains an error.
  */
 final class Interpolator {
     private final Environment environment;
@@ -73,7 +73,7 @@ final class Interpolator {
                 diagnostics.add(Diagnostic.at(
                                 scalar.span(),
                                 Code.INVALID_CONVERSION,
-                                "`" + path + "` must be " + wanted + " once its variables are replaced")
+                                "`" + path + "` must be " + wanted + " after variable interpolation")
                         .withLabel("this becomes `" + scalar.value().print() + "`"));
                 yield scalar;
             }
@@ -81,8 +81,8 @@ final class Interpolator {
     }
 
     private static Diagnostic malformed(String text, Span span) {
-        return Diagnostic.at(span, Code.INVALID_VARIABLE, "this `$` starts no variable")
-                .withLabel(text.length() == 1 ? "write `$$` for a dollar" : "write `$$` for a dollar, or `${NAME}`");
+        return Diagnostic.at(span, Code.INVALID_VARIABLE, "invalid variable reference after `$`")
+                .withLabel(text.length() == 1 ? "write `$$` for a literal dollar sign" : "write `$$` for a literal dollar sign, or `${NAME}` for a variable");
     }
 
     private Diagnostic missing(Template.Missing missing, Span span) {
@@ -93,12 +93,12 @@ final class Interpolator {
                         "required variable `" + missing.name() + "` has no value" + reason)
                 .withLabel(Suggestion.didYouMean(
                         missing.name(), environment.variables().keySet()))
-                .withHelp("set it: " + missing.name() + "=... stackctl ...");
+                .withHelp("set the variable: " + missing.name() + "=... stackctl ...");
     }
 
     private void warnOfDropped(Span span) {
-        diagnostics.add(Diagnostic.at(span, Code.DROPPED_DOLLAR, "this `$` starts no variable and is dropped")
-                .withLabel("write `$$` for a dollar"));
+        diagnostics.add(Diagnostic.at(span, Code.DROPPED_DOLLAR, "this `$` does not start a variable and is dropped")
+                .withLabel("write `$$` for a literal dollar sign"));
     }
 
     private void warn(Template.Use use, boolean ofOddity, Place place) {
@@ -109,8 +109,8 @@ final class Interpolator {
             diagnostics.add(Diagnostic.at(
                             place.part(use.at(), use.length()),
                             Code.UNSET_VARIABLE,
-                            "variable `" + use.name() + "` is not set: it becomes empty")
-                    .withLabel("write `${" + use.name() + ":-default}` to give a default"));
+                            "variable `" + use.name() + "` is not set; defaulting to an empty string")
+                    .withLabel("write `${" + use.name() + ":-default}` to provide a default"));
         }
     }
 
@@ -121,25 +121,24 @@ final class Interpolator {
                 diagnostics.add(Diagnostic.at(
                                 place.part(use.at(), use.length()),
                                 Code.UNBRACED_OPERATOR,
-                                "an operator without braces takes all up to the next `}` or the end of the value")
+                                "an operator without braces consumes everything up to the next `}` or the end of the value")
                         .withLabel("write `${" + use.name() + "}` to end the variable here"));
             case MISREAD_OPERATOR ->
                 diagnostics.add(Diagnostic.at(
                                 place.part(use.at(), use.length()),
                                 Code.MISREAD_OPERATOR,
-                                "the variable is taken to be called `" + use.name()
-                                        + "`: `-` counts before the operator in front of it")
-                        .withLabel("write the text without `-`"));
+                                "the variable name is parsed as `" + use.name() + "`, because `-` takes precedence over the operator before it")
+                        .withLabel("remove the `-` from the text"));
             case NESTED ->
                 diagnostics.add(Diagnostic.at(
                                 place.part(use.at(), use.length()),
                                 Code.NESTED_VARIABLE,
-                                "variables behind the operator are replaced too")
-                        .withLabel("docker stack takes them as they stand"));
+                                "nested variables after the operator are interpolated")
+                        .withLabel("docker stack treats them as literal text"));
         }
     }
 
-    /** Finds parts of a value in the file. Where its text starts is looked up once, and only if anything is told. */
+    /** Maps offsets in a value to source positions. The start of the value is located lazily, at most once. */
     private static final class Place {
         private final Yaml.Scalar scalar;
         private final String text;
@@ -151,7 +150,10 @@ final class Interpolator {
             this.text = text;
         }
 
-        /** The part itself where the value stands in the file as it is, the whole value otherwise. */
+        /**
+         * Returns the span of the substring if the value appears verbatim in the file, or else the span of the whole
+         * value.
+         */
         Span part(int at, int length) {
             boolean quote = quoted.orElseGet(this::look);
             return asWritten

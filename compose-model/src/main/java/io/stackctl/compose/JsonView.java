@@ -7,11 +7,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A tree as the schema validator sees it, without the depths that no schema describes. */
+/** Converts a YAML tree to JSON for the schema validator, omitting levels deeper than the schema describes. */
 final class JsonView {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    /** A number that is no whole one. */
+    /** A non-integer placeholder for dates. */
     private static final double DATE = 0.5;
 
     private final Reading reading;
@@ -20,7 +20,7 @@ final class JsonView {
         this.reading = reading;
     }
 
-    /** For comparing values. */
+    /** Converts a value for equality comparison. */
     static JsonNode of(Yaml yaml) {
         return of(yaml, Reading.OURS);
     }
@@ -48,7 +48,10 @@ final class JsonView {
         };
     }
 
-    /** To Docker a date is no text, but it goes where a number goes and becomes text there. */
+    /**
+     * Docker rejects a date where a string is required, but accepts it where a number is allowed and converts it to a
+     * string.
+     */
     private JsonNode date(String text) {
         return reading == Reading.PEER ? NODES.numberNode(DATE) : NODES.stringNode(text);
     }

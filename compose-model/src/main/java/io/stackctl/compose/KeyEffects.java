@@ -10,67 +10,67 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tells of keys of services and networks whose effect may surprise: those that are part of the format but have none in a stack, and
- * those that Docker ignores and that are honoured here.
+ * Reports keys whose effect may be surprising: valid keys that have no effect in a stack, and keys that Docker ignores
+ * but stackctl applies.
  */
 final class KeyEffects {
-    private static final String SAME_NETWORK = "services of one network reach each other on any port";
+    private static final String SAME_NETWORK = "services on the same network can reach each other on any port";
     private static final String LIMITS = "set `deploy.resources.limits.cpus`";
-    private static final String ONE_MACHINE = "it is for development on one machine";
+    private static final String ONE_MACHINE = "it applies only to local development with docker compose";
 
-    /** Key, and why it has no effect or what to write in its stead. */
+    /** Maps each ignored key to the reason or a replacement. */
     static final Map<String, String> IGNORED = Map.ofEntries(
             entry("annotations", "use `labels`"),
             entry("attach", ONE_MACHINE),
-            entry("blkio_config", "disks of nodes are not shared out"),
-            entry("build", "build and push the image before, and name it with `image`"),
+            entry("blkio_config", "block I/O limits are not supported"),
+            entry("build", "build and push the image first, and refer to it with `image`"),
             entry("cpu_count", LIMITS),
             entry("cpu_percent", LIMITS),
             entry("cpu_period", LIMITS),
             entry("cpu_rt_period", LIMITS),
             entry("cpu_rt_runtime", LIMITS),
-            entry("credential_spec", "it is for Windows nodes"),
+            entry("credential_spec", "it applies only to Windows nodes"),
             entry("develop", ONE_MACHINE),
             entry("external_links", SAME_NETWORK),
             entry("gpus", "use `deploy.resources.reservations.generic_resources`"),
             entry("label_file", "write the labels under `labels`"),
             entry("links", SAME_NETWORK),
-            entry("mac_address", "it follows from the address that the cluster gives"),
-            entry("mem_swappiness", "it is the node's"),
+            entry("mac_address", "the MAC address is derived from the IP address that the cluster assigns"),
+            entry("mem_swappiness", "configure swappiness on the host"),
             entry("models", ONE_MACHINE),
             entry("oom_kill_disable", "use `oom_score_adj`"),
-            entry("post_start", "do it in the image's entrypoint"),
-            entry("pre_stop", "do it when the process gets `stop_signal`"),
+            entry("post_start", "run the command in the image's entrypoint"),
+            entry("pre_stop", "run the command when the process receives `stop_signal`"),
             entry("provider", ONE_MACHINE),
             entry("pull_refresh_after", "use `pull_policy: always`"),
-            entry("storage_opt", "it is the engine's"),
+            entry("storage_opt", "configure storage options in Docker Engine"),
             entry("use_api_socket", "mount /var/run/docker.sock as a volume"));
 
-    /** Keys that Docker ignores; with a value that cannot be honoured they have no effect here either. */
+    /** Keys that Docker ignores and stackctl applies, each with the hint shown for an unsupported value. */
     static final Map<String, String> HONOURED = Map.ofEntries(
             entry("cgroup", "use `host` or `private`"),
             entry("cgroup_parent", ""),
             entry("cgroupns_mode", "use `host` or `private`"),
             entry("depends_on", ""),
-            entry("devices", "name devices of the node as `/dev/source:/dev/target:rwm`"),
+            entry("devices", "specify host devices as `/dev/source:/dev/target:rwm`"),
             entry("domainname", ""),
-            entry("ipc", "containers have their own; `host` shares the node's"),
-            entry("network_mode", "services are on `networks`; `host` and `none` are honoured where there are none"),
+            entry("ipc", "containers have their own IPC namespace; use `host` to share the host's"),
+            entry("network_mode", "only `host` and `none` are supported, and only without `networks`"),
             entry("oom_score_adj", ""),
-            entry("pid", "containers have their own; `host` shares the node's"),
+            entry("pid", "containers have their own PID namespace; use `host` to share the host's"),
             entry("privileged", ""),
             entry("pull_policy", "use `always`, `missing` or `never`"),
             entry("security_opt", ""),
-            entry("shm_size", "write a size such as `64M`"),
+            entry("shm_size", "use a size such as `64M`"),
             entry("tmpfs", ""),
-            entry("userns_mode", "`host` is honoured"),
-            entry("uts", "`host` is honoured"));
+            entry("userns_mode", "only `host` is supported"),
+            entry("uts", "only `host` is supported"));
 
-    /** Of the Compose Specification: Docker does not ignore them, it refuses the file. */
+    /** Compose Specification keys that Docker rejects rather than ignores. */
     private static final Set<String> NEW = Set.of("cgroup", "pull_policy", "uts");
 
     static final Map<String, String> DEPRECATED =
-            Map.of("container_name", "tasks have names of their own", "expose", SAME_NETWORK);
+            Map.of("container_name", "container names are generated for each task", "expose", SAME_NETWORK);
 
     private final Reading reading;
     private final Diagnostics.Collector diagnostics;
@@ -105,14 +105,14 @@ final class KeyEffects {
         reader.items("volumes").stream()
                 .flatMap(mount -> ValueReader.asMapping(mount).stream())
                 .flatMap(mount -> mount.entry("consistency").stream())
-                .forEach(entry -> warn(entry, Code.IGNORED_KEY, "it is for other systems than Linux"));
+                .forEach(entry -> warn(entry, Code.IGNORED_KEY, "it does not apply to Linux"));
         if (reading == Reading.OURS
                 && reader.has("network_mode")
                 && reader.has("ports")
                 && AccessBinder.bind(reader).networkMode().isPresent()) {
             diagnostics.add(Diagnostic.at(
-                            reader.keySpan("ports"), Code.IGNORED_KEY, "`ports` has no effect beside `network_mode`")
-                    .withLabel("the process listens on the node's ports by itself"));
+                            reader.keySpan("ports"), Code.IGNORED_KEY, "`ports` has no effect with `network_mode`")
+                    .withLabel("with `host`, the process listens directly on the host's ports; with `none`, it has no network"));
         }
     }
 
@@ -124,7 +124,7 @@ final class KeyEffects {
             warn(entry, Code.IGNORED_KEY, HONOURED.getOrDefault(key, ""));
         } else if (!NEW.contains(key)) {
             diagnostics.add(Diagnostic.at(
-                            entry.key().span(), Code.NOW_HONOURED, "`" + key + "` of `" + service + "` is honoured")
+                            entry.key().span(), Code.NOW_HONOURED, "`" + key + "` of service `" + service + "` is applied")
                     .withLabel("docker stack ignores it"));
         }
     }
@@ -136,25 +136,25 @@ final class KeyEffects {
                     .ifPresent(entry -> warn(
                             entry,
                             Code.IGNORED_KEY,
-                            "it follows from the IPv4 address: choose that by `ipv4_address`"));
+                            "the IPv6 address is derived from the IPv4 address; set `ipv4_address` instead"));
             attachment
                     .entry("ipv4_address")
                     .filter(_ -> reading == Reading.OURS)
                     .ifPresent(entry -> diagnostics.add(
-                            Diagnostic.at(entry.key().span(), Code.NOW_HONOURED, "`ipv4_address` is honoured")
+                            Diagnostic.at(entry.key().span(), Code.NOW_HONOURED, "`ipv4_address` is applied")
                                     .withLabel("docker stack ignores it")));
         });
     }
 
-    /** Docker starts such tasks again all the same, and says that it ignores the key. */
+    /** Docker restarts such tasks anyway and reports the key as ignored. */
     private void restart(ValueReader reader) {
         boolean never = reader.text("restart").filter("no"::equals).isPresent();
         if (never && !reader.section("deploy").has("restart_policy")) {
             diagnostics.add(Diagnostic.at(
                             reader.valueSpan("restart"),
                             Code.IGNORED_KEY,
-                            "`restart: no` has no effect in a stack: tasks are started again")
-                    .withLabel("write `deploy.restart_policy.condition: none`"));
+                            "`restart: no` has no effect in a stack: tasks are still restarted")
+                    .withLabel("set `deploy.restart_policy.condition: none`"));
         }
     }
 

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lists of a service that, once two files name the service, hold one entry for each key: later ones win, also over
- * earlier ones of their own file. The result is sorted by the key.
+ * Service lists that are merged by key when two files define the service. Later entries win, even over earlier entries
+ * of the same file, and the result is sorted by key.
  */
 enum KeyedList {
     PORTS("ports", "published") {
@@ -50,7 +50,7 @@ enum KeyedList {
         return ValueReader.of((Yaml.Mapping) item).text(keyName).orElse("");
     }
 
-    /** The list without entries that stand in it twice, and for mounts with the last one for each target. */
+    /** Removes exact duplicates and, for mounts, keeps the last entry for each target. */
     static Yaml keepingEach(String attribute, Yaml.Sequence list) {
         Map<Object, Yaml> kept = new LinkedHashMap<>();
         for (Yaml item : list.items()) {
@@ -69,10 +69,8 @@ enum KeyedList {
                 diagnostics.add(Diagnostic.at(
                                 lost.span(),
                                 Code.COLLAPSED_ENTRY,
-                                "this entry of `" + attribute
-                                        + "` is lost: a second file names the service too, and then"
-                                        + " entries with the same `" + keyName + "` are one")
-                        .withRelated(item.span(), "this entry takes its place"));
+                                "this `" + attribute + "` entry is dropped: when several files define a service, only the last entry with the same `" + keyName + "` is kept")
+                        .withRelated(item.span(), "replaced by this entry"));
             }
         }
         List<Yaml> kept = new ArrayList<>(byKey.values());

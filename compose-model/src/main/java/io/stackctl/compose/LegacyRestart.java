@@ -4,13 +4,13 @@ import io.stackctl.spec.Restart;
 import java.util.Optional;
 
 /**
- * The older {@code restart} of a service, which counts when {@code deploy.restart_policy} is absent.
+ * The legacy {@code restart} key, which applies when {@code deploy.restart_policy} is absent.
  *
- * @param condition absent for {@code no}: Docker then takes its default, which restarts
- * @param attempts 0: no limit
+ * @param condition absent for {@code no}, in which case Docker uses its default and restarts the task
+ * @param attempts the maximum number of restarts; 0 for no limit
  */
 public record LegacyRestart(Optional<Restart.Condition> condition, int attempts) {
-    /** The policy, or empty if the text is none. */
+    /** Returns the policy, or empty if the text is invalid. */
     public static Optional<LegacyRestart> parse(String text) {
         int colon = text.indexOf(':');
         String name = colon < 0 ? text : text.substring(0, colon);

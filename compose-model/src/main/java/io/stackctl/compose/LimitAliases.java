@@ -6,7 +6,9 @@ import io.stackctl.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
 
-/** Keys of the Compose Specification that say at the service what {@code deploy} says too: they become that. */
+/**
+ * Rewrites service-level Compose Specification keys, such as {@code mem_limit}, to their {@code deploy} equivalents.
+ */
 final class LimitAliases {
     private static final List<Alias> ALIASES = List.of(
             new Alias("cpus", List.of("deploy", "resources", "limits", "cpus"), Forms::text),
@@ -48,9 +50,9 @@ final class LimitAliases {
                     .add(Diagnostic.at(
                                     alias.key().span(),
                                     Code.CONFLICTING_KEYS,
-                                    "`" + alias.key().name() + "` and `deploy` say different things")
+                                    "`" + alias.key().name() + "` conflicts with the value under `deploy`")
                             .withLabel("keep one of them")
-                            .withRelated(found.get().span(), "the other one is here"));
+                            .withRelated(found.get().span(), "the conflicting value is here"));
         }
         return mapping.with(step, value);
     }
@@ -62,8 +64,8 @@ final class LimitAliases {
             return context.refuse(
                     value.span(),
                     Code.INVALID_NUMBER,
-                    "`pids_limit` must be a whole number",
-                    "write `100`, or -1 for no limit");
+                    "`pids_limit` must be an integer",
+                    "for example, `100`, or -1 for no limit");
         }
         return text.equals("-1")
                 ? Optional.empty()

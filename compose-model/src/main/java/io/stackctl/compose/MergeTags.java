@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The places of a file at which an earlier file's value gives way instead of being merged.
+ * The paths tagged {@code !reset} or {@code !override}, where an earlier file's value is discarded rather than merged.
  *
- * @param reset values that are taken away altogether
- * @param override values that take the place of the earlier ones
+ * @param reset paths whose values are removed
+ * @param override paths whose values replace the earlier values
  */
 record MergeTags(List<YamlPath> reset, List<YamlPath> override) {
     static final MergeTags NONE = new MergeTags(List.of(), List.of());
@@ -32,19 +32,19 @@ record MergeTags(List<YamlPath> reset, List<YamlPath> override) {
         return new MergeTags(reset, override);
     }
 
-    /** This file's own tree without the values that are taken away. */
+    /** Returns this file's tree without the reset values. */
     Yaml.Mapping own(Yaml.Mapping file) {
         return (Yaml.Mapping) Pruner.without(file, reset);
     }
 
-    /** The earlier tree without what this file takes away or replaces. */
+    /** Returns the earlier tree without the values that this file resets or overrides. */
     Yaml.Mapping earlier(Yaml.Mapping file) {
         List<YamlPath> gone = new ArrayList<>(reset);
         gone.addAll(override);
         return (Yaml.Mapping) Pruner.without(file, gone);
     }
 
-    /** Only mappings are entered: what stands in a list has no place of its own in an earlier file. */
+    /** Descends only into mappings, because a list item has no counterpart in an earlier file. */
     private static void find(
             Yaml node, YamlPath path, Map<Span, MergeTag> tags, List<YamlPath> reset, List<YamlPath> override) {
         MergeTag tag = tags.get(node.span());

@@ -12,8 +12,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Lays a later file over earlier ones, both in long forms. Values that say nothing are not in long forms, which is why a
- * later file cannot take a value back: {@code false}, {@code ""} and {@code []} do not override.
+ * Merges a normalized file over earlier files. Normalization omits {@code false}, {@code ""} and {@code []}, so these
+ * values do not override earlier values.
  */
 final class Merger {
     private static final Set<String> OBJECTS = Set.of("networks", "volumes", "secrets", "configs");
@@ -44,10 +44,10 @@ final class Merger {
                         merged, Yaml.Mapping.of(List.of(entry), entry.key().span()));
             }
         }
-        return merged; // the version is the same, and extension fields are those of the first file
+        return merged; // the versions are equal, and top-level extension fields come from the first file
     }
 
-    /** Docker puts the later object in the place of the earlier one. */
+    /** Docker replaces the earlier object instead of merging. */
     private Yaml objects(String section, Yaml base, Yaml over) {
         if (reading == Reading.PEER) {
             return unite(base, over);
@@ -66,12 +66,12 @@ final class Merger {
                 (_, below, above) -> service((Yaml.Mapping) below, (Yaml.Mapping) above));
     }
 
-    /** What becomes of a key that is in both mappings. */
+    /** Merges the values of a key that both mappings contain. */
     private interface Both {
         Yaml merge(String key, Yaml below, Yaml above);
     }
 
-    /** All keys of both; one that is in both keeps the place of the first. Each mapping is gone through once. */
+    /** Returns the union of both mappings in one pass. A shared key keeps its position in the first. */
     private static Yaml.Mapping united(Yaml.Mapping base, Yaml.Mapping over, Both both) {
         SequencedMap<String, Yaml.Entry> merged = new LinkedHashMap<>(base.entries());
         for (Yaml.Entry entry : over.entries().values()) {
@@ -86,7 +86,10 @@ final class Merger {
         return new Yaml.Mapping(merged, base.span());
     }
 
-    /** The service over the one that it extends: as files are merged, but no entry of a list is lost. */
+    /**
+     * Merges a service over its base service. The rules are those for files, except that distinct list entries are
+     * kept.
+     */
     Yaml.Mapping extend(Yaml.Mapping base, Yaml.Mapping over) {
         Yaml.Mapping merged = united(base, over, Merger::attribute);
         for (Yaml.Entry entry : merged.entries().values()) {
@@ -128,7 +131,7 @@ final class Merger {
         };
     }
 
-    /** Mappings are merged key by key, lists are appended, other values are replaced unless the new one says nothing. */
+    /** Merges mappings by key and appends lists. Other values are replaced unless the new value is empty. */
     static Yaml deep(Yaml base, Yaml over) {
         if (base instanceof Yaml.Mapping below && over instanceof Yaml.Mapping above) {
             return united(below, above, (_, earlier, later) -> deep(earlier, later));
@@ -151,7 +154,7 @@ final class Merger {
                 };
     }
 
-    /** Options of one driver are merged; another driver takes its own options with it. */
+    /** Merges options if the driver is the same; a different driver replaces them. */
     private static Yaml logging(Yaml.Mapping base, Yaml.Mapping over) {
         Optional<String> below = ValueReader.of(base).text("driver");
         Optional<String> above = ValueReader.of(over).text("driver");
@@ -159,7 +162,7 @@ final class Merger {
         return sameDriver ? deep(base, over) : over;
     }
 
-    /** Aliases and addresses of one network are replaced, not united. */
+    /** A network's aliases and addresses are replaced, not combined. */
     private static Yaml attachments(Yaml.Mapping base, Yaml.Mapping over) {
         return united(base, over, (_, below, above) -> {
             if (below instanceof Yaml.Mapping && above instanceof Yaml.Mapping) {
@@ -169,7 +172,7 @@ final class Merger {
         });
     }
 
-    /** Each key whole, with its own place, so that messages show the file that won. */
+    /** Replaces whole entries, including key positions, so that diagnostics point to the winning file. */
     private static Yaml unite(Yaml base, Yaml over) {
         SequencedMap<String, Yaml.Entry> merged = new LinkedHashMap<>(((Yaml.Mapping) base).entries());
         merged.putAll(((Yaml.Mapping) over).entries());

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The long form of a volume of a service. Paths of the node become absolute. */
+/** Normalizes a service volume to long syntax and makes host paths absolute. */
 final class MountForms {
     private static final Form LONG = Forms.mapping(Map.of(
             "type",
@@ -40,13 +40,13 @@ final class MountForms {
         Span span = scalar.span();
         return switch (VolumeSyntax.parse(scalar.value().print())) {
             case VolumeSyntax.Invalid(var reason) ->
-                context.refuse(span, Code.INVALID_VOLUME, "this is no volume: " + reason, hint(scalar));
+                context.refuse(span, Code.INVALID_VOLUME, "invalid volume: " + reason, hint(scalar));
             case VolumeSyntax.Parsed parsed -> {
                 parsed.ignored()
                         .forEach(option -> context.warn(
                                 span,
                                 Code.IGNORED_KEY,
-                                "the volume option `" + option + "` means nothing",
+                                "volume option `" + option + "` is not supported",
                                 "it is ignored"));
                 yield Optional.of(longForm(parsed, span));
             }
@@ -103,7 +103,7 @@ final class MountForms {
         }
         Optional<String> home = context.environment().get("HOME");
         if (home.isEmpty()) {
-            context.warn(span, Code.MISSING_HOME, "`~` stays as it is: HOME is not set", "write the whole path");
+            context.warn(span, Code.MISSING_HOME, "cannot expand `~`: HOME is not set", "use an absolute path");
         }
         return home.map(directory -> directory + path.substring(1)).orElse(path);
     }

@@ -12,17 +12,17 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A variable in braces that Docker does not understand: <code>${NAME:+instead}</code> and <code>${NAME+instead}</code>,
- * which stand for other text when the variable is set, and any operator with variables behind it, as in
- * <code>${NAME:-${OTHER}}</code>. Here the operator is the first one, and the brace is the one that belongs to it.
+ * A braced variable that {@code docker stack} does not support: <code>${NAME:+alternative}</code> and
+ * <code>${NAME+alternative}</code>, which yield the alternative when the variable is set, and any operator followed by
+ * variables, as in <code>${NAME:-${OTHER}}</code>. The first operator applies, and braces are matched by nesting.
  *
- * @param at index of the dollar in the text, {@code end} that after the brace
- * @param operandAt index of what stands behind the operator
+ * @param at the index of the dollar sign; {@code end} is the index after the closing brace
+ * @param operandAt the index of the text after the operator
  */
 record NestedVariable(String name, String operator, String operand, int at, int operandAt, int end) {
     private static final String SIGNS = "-?+";
 
-    /** The variable whose dollar is at this index of the text with these braces, if it is one of these. */
+    /** Parses the variable at this index, or returns empty if it is not of this kind. */
     static Optional<NestedVariable> at(String text, int at, Braces braces) {
         int operatorAt = VariableName.end(text, at + 2);
         boolean named = text.startsWith("{", at + 1) && operatorAt > at + 2;
@@ -44,7 +44,7 @@ record NestedVariable(String name, String operator, String operand, int at, int 
                         text.substring(at + 2, operatorAt), operator, operand, at, signAt + 1, end + 1));
     }
 
-    /** @param braces of the text that the variable stands in */
+    /** @param braces the brace matches of the text that contains the variable */
     Result replace(Function<String, Optional<String>> variables, Braces braces, int depth) {
         Optional<String> value = variables.apply(name);
         boolean counts = operator.startsWith(":") ? !value.orElse("").isEmpty() : value.isPresent();

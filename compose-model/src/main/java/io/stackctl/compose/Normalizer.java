@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings a file to long forms: the tree that {@code config} prints, in which every value has one shape, relative paths
- * are absolute and what says nothing is gone. Merging and binding know no other tree.
+ * Normalizes a file to the long syntax that {@code config} prints: every value has one canonical form, paths are
+ * absolute, and empty values are omitted. Merging and binding work only on normalized trees.
  */
 final class Normalizer {
     private Normalizer() {}
@@ -24,7 +24,7 @@ final class Normalizer {
                         models.key().span(),
                         Code.IGNORED_KEY,
                         "`models` has no effect in a stack",
-                        "it is for development on one machine"));
+                        "it applies only to local development with docker compose"));
         Yaml services = file.get("services").orElseGet(() -> Yaml.Mapping.of(List.of(), file.span()));
         sections.add(new Yaml.Entry(
                 file.entry("services").map(Yaml.Entry::key).orElseGet(() -> new Yaml.Key("services", file.span())),

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What top-level networks, volumes, secrets and configs are when nothing says otherwise. It is filled in when all files
- * are one: a default of a later file must not hide what an earlier one says.
+ * Fills in defaults for top-level networks, volumes, secrets and configs. This runs after merging, so that a later
+ * file's default does not override an earlier file's explicit value.
  */
 final class ObjectDefaults {
     private static final List<String> SECTIONS = List.of("networks", "volumes", "secrets", "configs");
@@ -17,9 +17,9 @@ final class ObjectDefaults {
     private ObjectDefaults() {}
 
     /**
-     * The file in long forms with the defaults of its objects.
+     * Returns the normalized file with defaults filled in.
      *
-     * @param directory that relative paths start from
+     * @param directory the base directory for relative paths
      */
     static Yaml.Mapping fill(Yaml.Mapping file, String directory) {
         Yaml.Mapping filled = file;

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The long forms of top-level networks, volumes, secrets and configs, as far as their own file says; see {@link ObjectDefaults}. */
+/**
+ * Normalizes top-level networks, volumes, secrets and configs, without filling in defaults; see {@link ObjectDefaults}.
+ */
 final class ObjectForms {
     private static final ComposeVersion NAME_OF_VOLUMES = new ComposeVersion(4);
     private static final ComposeVersion NAME_OF_OTHERS = new ComposeVersion(5);
@@ -81,14 +83,14 @@ final class ObjectForms {
                             .add(Diagnostic.at(
                                             entry.key().span(),
                                             Code.CONFLICTING_KEYS,
-                                            "volume `" + key + "` is external: it cannot have `" + conflicting + "`")
-                                    .withLabel("an external volume exists already")));
+                                            "external volume `" + key + "` cannot have `" + conflicting + "`")
+                                    .withLabel("an external volume is created outside the stack; remove this key")));
         }
         return withExtensions(named("volume", key, volume, NAME_OF_VOLUMES, context), value);
     }
 
     /**
-     * A secret or a config.
+     * Normalizes a secret or a config.
      *
      * @param kind {@code secret} or {@code config}
      */
@@ -131,15 +133,15 @@ final class ObjectForms {
         }
     }
 
-    /** The one extension of volumes that means something to Docker: sizes and segments in it are normalized. */
+    /** Normalizes sizes and segments in {@code x-cluster-spec}, the only volume extension that Docker interprets. */
     private static Optional<Yaml> clusterSpec(Yaml value, Context context) {
         Yaml.Mapping given = mapping(value);
         if (context.reading() == Reading.OURS && given.entries().containsKey(CLUSTER_SPEC)) {
             context.warn(
                     ValueReader.of(given).keySpan(CLUSTER_SPEC),
                     Code.IGNORED_KEY,
-                    "`" + CLUSTER_SPEC + "` means nothing here",
-                    "we make no volumes of the cluster");
+                    "`" + CLUSTER_SPEC + "` has no effect",
+                    "cluster volumes are not supported");
         }
         return given.get(CLUSTER_SPEC).flatMap(ValueReader::asMapping).map(spec -> {
             Yaml.Mapping normal = spec;

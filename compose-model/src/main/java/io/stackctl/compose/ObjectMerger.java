@@ -11,15 +11,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Lays a top-level network, volume, secret or config over that of an earlier file, key by key, so that a later file may
- * say no more than another name. What cannot be true together gives way to the later file: something that is there
- * already is not made, options are those of one driver, and content has one source.
+ * Merges a top-level network, volume, secret or config over an earlier definition, key by key, so that a later file can
+ * change just the name. The later file wins conflicts: an external object has no creation settings, driver options
+ * belong to one driver, and content has one source.
  */
 final class ObjectMerger {
     /** Where the content of a secret or config comes from. */
     private static final Set<String> SOURCES = Set.of("file", "content", "environment", "driver");
 
-    /** Keys that only make sense for something that is made. */
+    /** Keys that apply only to objects that the stack creates. */
     private static final Set<String> MAKING = Set.of("driver", "driver_opts", "enable_ipv6", "ipam", "internal");
 
     private final Diagnostics.Collector diagnostics;
@@ -28,7 +28,7 @@ final class ObjectMerger {
         this.diagnostics = diagnostics;
     }
 
-    /** @param section such as {@code volumes} */
+    /** @param section the section name, such as {@code volumes} */
     Yaml.Mapping merge(String section, String key, Yaml.Mapping base, Yaml.Mapping over) {
         if (isExternal(over)) {
             return base.entry("name")
@@ -47,7 +47,7 @@ final class ObjectMerger {
                 .filter(entry -> MAKING.contains(entry.key().name()))
                 .findFirst();
         if (making.isPresent()) {
-            warn(ValueReader.of(base).keySpan("external"), "external", making.get(), "`" + key + "` is made here");
+            warn(ValueReader.of(base).keySpan("external"), "external", making.get(), "this key means that the stack creates `" + key + "`");
             return over;
         }
         return (Yaml.Mapping) Merger.deep(base, section.equals("volumes") ? withoutLabels(key, base, over) : over);
@@ -65,7 +65,7 @@ final class ObjectMerger {
 
     private void warn(Span place, String ignored, Yaml.Entry because, String reason) {
         diagnostics.add(Diagnostic.at(place, Code.IGNORED_KEY, "`" + ignored + "` has no effect")
-                .withLabel("another file says otherwise")
+                .withLabel("it conflicts with another file")
                 .withRelated(because.key().span(), reason));
     }
 
@@ -79,7 +79,7 @@ final class ObjectMerger {
         return (Yaml.Mapping) Merger.deep(below, over);
     }
 
-    /** Address pools are replaced: a network that gets another subnet does not keep the old one beside it. */
+    /** Address pools are replaced rather than appended, so a new subnet supersedes the old one. */
     private static Yaml.Mapping withOneDriver(Yaml.Mapping base, Yaml.Mapping over) {
         Optional<String> driver = ValueReader.of(over).text("driver");
         boolean another =

@@ -3,7 +3,7 @@ package io.stackctl.compose;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Paths as text. They are of the machine the files are on, or of a Windows node, never asked of a file system. */
+/** Manipulates local and Windows paths as strings, without accessing the file system. */
 final class PathNames {
     private PathNames() {}
 
@@ -23,7 +23,10 @@ final class PathNames {
         return parts.length > 2 && !parts[0].isEmpty() && !parts[0].startsWith(".") && !parts[1].isEmpty();
     }
 
-    /** The path itself if it is absolute, else the path under the directory, without {@code .} and {@code ..}. */
+    /**
+     * Returns an absolute path unchanged. Resolves a relative path against the directory and removes {@code .} and
+     * {@code ..}.
+     */
     static String resolve(String directory, String path) {
         return isAbsolute(path) ? path : clean(directory + "/" + path);
     }

@@ -3,7 +3,7 @@ package io.stackctl.compose;
 import io.stackctl.spec.Platform;
 import java.util.Optional;
 
-/** Names of platforms: {@code os/architecture}, or either alone; a variant such as {@code v8} has no effect. */
+/** Parses platform names: {@code os/architecture}, or either part alone. A variant such as {@code v8} is ignored. */
 public final class PlatformName {
     private static final String WORD = "[a-z0-9_.]+";
 

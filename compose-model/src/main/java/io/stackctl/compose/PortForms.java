@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The long form of {@code ports}. */
+/** Normalizes {@code ports} to long syntax. */
 final class PortForms {
-    /** The key that says how long connections are held while no task serves. */
+    /** The key for how long connections are held while no task is serving. */
     static final String PARK = "x-park";
 
-    /** The key that says how connections are passed on to tasks, and that of the PROXY protocol in it. */
+    /** The key for how connections are forwarded to tasks, and its subkey for the PROXY protocol. */
     static final String PUBLISH = "x-publish";
 
     static final String PROXY_PROTOCOL = "proxy_protocol";
@@ -55,23 +55,23 @@ final class PortForms {
 
     private static List<Yaml> shortForm(Yaml.Scalar scalar, Context context) {
         if (scalar.value() instanceof ScalarValue.Real) {
-            context.refuse(scalar.span(), Code.INVALID_PORT, "a port is a whole number", "quote it if it is meant so");
+            context.refuse(scalar.span(), Code.INVALID_PORT, "a port must be an integer", "use an integer, or a quoted string such as \"8080:80\"");
             return List.of();
         }
         if (!(PortSyntax.parse(scalar.value().print()) instanceof PortSyntax.Parsed(var ports))) {
-            return List.of(); // the schema's format refused it
+            return List.of(); // already rejected by the schema's format check
         }
         return ports.stream().map(port -> longForm(port, scalar, context)).toList();
     }
 
-    /** A number; the Compose Specification has it as text too. */
+    /** Accepts a number or, as the Compose Specification allows, a numeric string. */
     private static Optional<Yaml> published(Yaml value, Context context) {
         if (!(value instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text(var text))) {
             return Forms.numberOrNothing(value, context);
         }
         if (!text.matches("[0-9]{1,5}")) {
             return context.refuse(
-                    value.span(), Code.INVALID_PORT, "`" + text + "` is no port", "for ranges use `published:target`");
+                    value.span(), Code.INVALID_PORT, "`" + text + "` is not a valid port", "for a range, use the short syntax `published:target`");
         }
         return Optional.of(Integer.parseInt(text))
                 .filter(number -> number != 0)
@@ -96,7 +96,7 @@ final class PortForms {
                         place.span(),
                         Code.IGNORED_KEY,
                         "the address `" + address + "` has no effect",
-                        "the port is open on every address");
+                        "the port is published on all addresses");
             }
         });
         return Yaml.Mapping.of(entries, place.span());

@@ -5,11 +5,11 @@ import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.yaml.Yaml;
 
-/** Bounds the ports of a file before its ranges are expanded: a few lines can stand for more ports than fit in memory. */
+/** Limits the number of ports before ranges are expanded, because a few lines could otherwise exhaust memory. */
 final class PortRangeCheck {
     private PortRangeCheck() {}
 
-    /** Whether the file is within the limit; reports the entry that exceeds it otherwise. */
+    /** Returns whether the file is within the limit, and reports the entry that exceeds it if not. */
     static boolean passes(Yaml.Mapping file, Diagnostics.Collector diagnostics) {
         long total = 0;
         for (Yaml.Entry service : ValueReader.of(file).section("services").entries()) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The short form of a port: {@code [address:][published:]target[/protocol]}, with ranges on both sides. */
+/** Parses the short port syntax, {@code [address:][published:]target[/protocol]}. Both ports may be ranges. */
 public final class PortSyntax {
     private static final int LARGEST = 65_535;
     private static final List<String> PROTOCOLS = List.of("tcp", "udp", "sctp");
@@ -14,13 +14,13 @@ public final class PortSyntax {
     private PortSyntax() {}
 
     /**
-     * One port of the short form.
+     * One port mapping.
      *
-     * @param published 0 when the cluster chooses
+     * @param published 0 if the cluster assigns the port
      */
     public record Port(Optional<String> address, int published, int target, String protocol) {}
 
-    /** What reading a port came to. */
+    /** The result of parsing a port. */
     public sealed interface Result {}
 
     /** One port, or one for each number of a range. */
@@ -44,21 +44,21 @@ public final class PortSyntax {
         String bare =
                 address.startsWith("[") && address.endsWith("]") ? address.substring(1, address.length() - 1) : address;
         if (!bare.isEmpty() && !Addresses.isIp(bare)) {
-            return new Invalid("`" + bare + "` is no IP address");
+            return new Invalid("`" + bare + "` is not a valid IP address");
         }
         Optional<Range> target = range(sections[0]);
         if (target.isEmpty()) {
             return new Invalid(
                     sections[0].isEmpty()
-                            ? "no port is given"
-                            : "`" + sections[0] + "` is no port between 0 and 65535");
+                            ? "no port specified"
+                            : "`" + sections[0] + "` is not a port between 0 and 65535");
         }
         Optional<Range> published = host.isEmpty() ? Optional.empty() : range(host);
         if (published.isEmpty() && !host.isEmpty()) {
-            return new Invalid("`" + host + "` is no port between 0 and 65535");
+            return new Invalid("`" + host + "` is not a port between 0 and 65535");
         }
         if (!PROTOCOLS.contains(protocol.toLowerCase(Locale.ROOT))) {
-            return new Invalid("`" + protocol + "` is no protocol; use tcp, udp or sctp");
+            return new Invalid("unknown protocol `" + protocol + "`; use tcp, udp or sctp");
         }
         int targets = target.get().length();
         if (published.isPresent() && published.get().length() != targets && targets != 1) {
@@ -78,7 +78,7 @@ public final class PortSyntax {
             ports.add(new Port(address, host, target.length() == 1 ? target.start() : target.start() + i, protocol));
         }
         ports.sort(Comparator.comparing(
-                (Port port) -> port.target() + "/" + port.protocol())); // as text: the peer's order
+                (Port port) -> port.target() + "/" + port.protocol())); // sorted as strings, to match Docker
         return ports;
     }
 

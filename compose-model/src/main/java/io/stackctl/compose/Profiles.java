@@ -6,9 +6,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Leaves out the services whose profiles are not active; a service without profiles is always there. */
+/** Removes services whose profiles are not active. A service without profiles is always kept. */
 final class Profiles {
-    /** The active profiles, separated by commas. */
+    /** The variable that lists the active profiles, separated by commas. */
     private static final String VARIABLE = "COMPOSE_PROFILES";
 
     private static final String ALL = "*";

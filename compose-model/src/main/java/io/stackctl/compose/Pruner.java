@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Takes parts out of a tree. */
+/** Removes nodes from a YAML tree. */
 final class Pruner {
     private Pruner() {}
 
-    /** The tree without the nodes at these paths; keys go with their values. The root itself stays. */
+    /** Returns the tree without the nodes at these paths and their keys. The root is never removed. */
     static Yaml without(Yaml root, List<YamlPath> paths) {
         return prune(root, paths.stream().map(YamlPath::steps).toList(), 0);
     }

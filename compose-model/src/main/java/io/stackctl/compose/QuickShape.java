@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees at a glance that a file fits the schema, as nearly all do. What it does not take may still be right: the validator decides, and has the
- * words for mistakes. Until that is ready Java is busy for longer than a command takes for all the rest.
+ * A fast schema check for the common case of a valid file. A file that fails here may still be valid: the full
+ * validator decides and produces the error messages. Initializing that validator takes longer than the rest of a
+ * command.
  */
 final class QuickShape {
     /** The schema, as {@link SchemaReader} reads it. */
@@ -53,12 +54,14 @@ final class QuickShape {
                 .find();
     }
 
-    /** Reads the schema, if nobody has yet. */
+    /** Loads the schema if it is not loaded yet. */
     static void prepare() {
         Objects.requireNonNull(Whole.SCHEMA);
     }
 
-    /** Whether a file of that version has no mistake in its shape, read as we read it; no means that it may have some. */
+    /**
+     * Returns true if the file is certainly valid for this version under {@link Reading#OURS}; false is inconclusive.
+     */
     static boolean fits(Yaml.Mapping file, ComposeVersion version) {
         return new QuickShape(version).fits(file, Whole.SCHEMA, 0);
     }
@@ -78,7 +81,7 @@ final class QuickShape {
                 };
     }
 
-    /** Ours are all in one place. */
+    /** Resolves a reference. All references in the schema point into {@code $defs}. */
     static Map<?, ?> named(String place) {
         return map(map(Whole.SCHEMA, "$defs"), place.substring("#/$defs/".length()));
     }
@@ -113,7 +116,7 @@ final class QuickShape {
         };
     }
 
-    /** Whether what says that it is known since a version is unknown to this one. */
+    /** Returns whether a {@code since} annotation names a version later than the file's. */
     private boolean isNewer(@Nullable Object since) {
         return since instanceof String text
                 && !text.equals(VersionedSchema.SPECIFICATION)
@@ -147,7 +150,9 @@ final class QuickShape {
         return items.stream().allMatch(item -> seen.add(content(item, depth)));
     }
 
-    /** What two values have in common that are the same at two places; two that differ far below may have it too. */
+    /**
+     * Returns a position-independent key for equality. Values that differ only below the depth limit have equal keys.
+     */
     private static Object content(Yaml value, int depth) {
         if (depth > Limits.SCHEMA_DEPTH) {
             return "";
@@ -172,7 +177,7 @@ final class QuickShape {
                         .allMatch(entry -> fits(entry.getKey(), entry.getValue().value(), schema, depth + 1));
     }
 
-    /** To Java the end may have a line end behind it. */
+    /** In Java, {@code $} also matches before a final line break, so it is replaced with a strict end anchor. */
     private static Pattern compiled(Object pattern) {
         return Pattern.compile(pattern.toString().replaceFirst("\\$$", "\\\\z"));
     }

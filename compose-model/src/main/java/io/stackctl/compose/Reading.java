@@ -1,9 +1,9 @@
 package io.stackctl.compose;
 
-/** How compose files are read where Docker and we differ. */
+/** Selects the rules for reading compose files where stackctl and Docker differ. */
 public enum Reading {
-    /** Mistakes that a cluster would refuse are told here, and keys that Docker drops are honoured. */
+    /** stackctl's rules: report errors that the cluster would reject, and apply keys that Docker drops. */
     OURS,
-    /** As {@code docker stack} reads them: what it hands on to its manager unchecked is handed on. */
+    /** The rules of {@code docker stack}: values that it sends to the manager unchecked are not checked. */
     PEER
 }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** {@code x-schedule}: a cron expression, or a mapping with one. */
+/** Normalizes and validates {@code x-schedule}: a cron expression, or a mapping that contains one. */
 final class ScheduleForm {
     static final String KEY = "x-schedule";
 
@@ -41,19 +41,19 @@ final class ScheduleForm {
                         .forEach(entry -> context.warn(
                                 entry.key().span(),
                                 Code.UNKNOWN_KEY,
-                                "`" + KEY + "` has no key `" + entry.key().name() + "`",
+                                "unknown key `" + entry.key().name() + "` in `" + KEY + "`",
                                 "use " + String.join(", ", KEYS)));
                 yield mapping.get(CRON).isPresent()
                         ? Optional.of(mapping)
                         : context.refuse(
                                 mapping.span(),
                                 Code.INVALID_VALUE,
-                                "`" + KEY + "` needs a `cron`",
-                                "such as `0 3 * * *`");
+                                "`" + KEY + "` requires the key `cron`",
+                                "for example, `0 3 * * *`");
             }
             case Yaml.Sequence list ->
                 context.refuse(
-                        list.span(), Code.INVALID_VALUE, "`" + KEY + "` is a cron expression", "such as `0 3 * * *`");
+                        list.span(), Code.INVALID_VALUE, "`" + KEY + "` must be a cron expression or a mapping", "for example, `0 3 * * *`");
         };
     }
 
@@ -77,8 +77,8 @@ final class ScheduleForm {
             report(
                     deploy.mode().map(Located::span).orElse(schedule.cron().span()),
                     Code.CONFLICTING_KEYS,
-                    "`" + KEY + "` does not fit mode `" + mode + "`",
-                    "its tasks are meant to end: write `deploy: {mode: " + JOB + "}`");
+                    "`" + KEY + "` cannot be used with mode `" + mode + "`",
+                    "a scheduled service must be a job; set `deploy: {mode: " + JOB + "}`");
         }
         problem(schedule.cron().value())
                 .ifPresent(why -> report(
@@ -91,26 +91,26 @@ final class ScheduleForm {
                 .ifPresent(zone -> report(
                         zone.span(),
                         Code.INVALID_VALUE,
-                        "there is no time zone `" + zone.value() + "`",
+                        "unknown time zone `" + zone.value() + "`",
                         Suggestion.didYouMean(zone.value(), ZoneId.getAvailableZoneIds())
-                                .orElse("such as `Europe/Berlin`")));
+                                .orElse("for example, `Europe/Berlin`")));
         schedule.overlap()
                 .filter(overlap -> !OVERLAPS.contains(overlap.value().toLowerCase(Locale.ROOT)))
                 .ifPresent(overlap -> report(
                         overlap.span(),
                         Code.INVALID_VALUE,
-                        "`" + overlap.value() + "` is no `overlap`",
+                        "`" + overlap.value() + "` is not a valid value for `overlap`",
                         "use " + String.join(", ", OVERLAPS)));
         schedule.keep()
                 .filter(keep -> !keep.value().matches("[1-9]\\d?|100"))
                 .ifPresent(keep -> report(
                         keep.span(),
                         Code.INVALID_VALUE,
-                        "`keep` is a number of runs, from 1 to " + io.stackctl.spec.Schedule.KEEP_MOST,
-                        "write `3`"));
+                        "`keep` must be a number of runs from 1 to " + io.stackctl.spec.Schedule.KEEP_MOST,
+                        "for example, `3`"));
     }
 
-    /** Why a text is no cron expression; empty when it is one. */
+    /** Returns why the cron expression is invalid, or empty if it is valid. */
     private static Optional<String> problem(String cron) {
         try {
             var _ = CronExpression.parse(cron);

@@ -9,8 +9,8 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Checks the shape of a file against the schema of its version, and hands on the file without the parts that are wrong,
- * so that the phases after it can look for further mistakes and need not doubt the shape of anything.
+ * Validates a file against the schema of its version and removes the invalid parts, so that later phases can rely on
+ * the structure and still find further errors.
  */
 final class SchemaCheck {
     private final Reading reading;

@@ -6,7 +6,7 @@ import com.networknt.schema.format.Format;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** {@link ValueFormats} for the validator. */
+/** Adapts {@link ValueFormats} to the schema validator. */
 final class SchemaFormats {
     static final List<Format> ALL =
             List.of(new Checked(ValueFormats.DURATION, false), new Checked(ValueFormats.PORTS, true));
@@ -16,7 +16,7 @@ final class SchemaFormats {
     /**
      * A format.
      *
-     * @param numbers whether numbers are checked too, as the text they print as; other kinds are left to the types
+     * @param numbers whether integers are also checked, as strings; other types are left to the type check
      */
     private record Checked(String name, boolean numbers) implements Format {
         @Override

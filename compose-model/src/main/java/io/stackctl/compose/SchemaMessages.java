@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** The validator's errors in words and places for users. */
+/** Converts the validator's errors to diagnostics with source positions. */
 final class SchemaMessages {
     private static final Set<String> NAMED_SECTIONS = Set.of("services", "networks", "volumes", "secrets", "configs");
     private static final int LISTED_KEYS = 12;
@@ -27,7 +27,7 @@ final class SchemaMessages {
     private final VersionedSchema schema;
     private final ComposeVersion version;
     private final Yaml.Mapping file;
-    /** By the very objects that the validator has: a file may have very many mistakes, and equal ones are dear to compare. */
+    /** Cached by identity, because a file may have very many errors and comparing keys for equality is expensive. */
     private final IdentityHashMap<SchemaLocation, Keys> keys = new IdentityHashMap<>();
 
     private final IdentityHashMap<JsonNode, String> words = new IdentityHashMap<>();
@@ -39,10 +39,10 @@ final class SchemaMessages {
     }
 
     /**
-     * The keys of one place of the schema.
+     * The keys allowed at one schema location.
      *
-     * @param help a line that lists them
-     * @param suggestions by the unknown keys that were met
+     * @param help a help line that lists the keys
+     * @param suggestions the cached suggestion for each unknown key
      */
     private record Keys(List<String> all, String help, Map<String, Optional<String>> suggestions) {}
 
@@ -58,7 +58,7 @@ final class SchemaMessages {
                         "`" + name(path) + "` needs the key `" + error.getProperty() + "`");
             case "uniqueItems" -> duplicate(path, node);
             case "enum" ->
-                Diagnostic.at(node.span(), Code.INVALID_VALUE, "`" + name(path) + "` is none of the allowed values")
+                Diagnostic.at(node.span(), Code.INVALID_VALUE, "`" + name(path) + "` is not one of the allowed values")
                         .withLabel("use " + words(error.getSchemaNode()));
             case "minimum" ->
                 Diagnostic.at(node.span(), Code.INVALID_VALUE, "`" + name(path) + "` is too small")
@@ -68,7 +68,7 @@ final class SchemaMessages {
         };
     }
 
-    /** What to leave out so that the rest has the right shape. */
+    /** Returns the path to remove so that the rest of the tree is valid. */
     YamlPath wrongPart(Error error, YamlPath path) {
         return error.getKeyword().equals("additionalProperties") ? path.child(error.getProperty()) : path;
     }
@@ -79,14 +79,14 @@ final class SchemaMessages {
                 ? mapping.entry(key).map(entry -> entry.key().span()).orElse(node.span())
                 : node.span();
         if (path.length() == 1 && NAMED_SECTIONS.contains(path.last())) {
-            return Diagnostic.at(span, Code.INVALID_NAME, "`" + key + "` cannot be a name in `" + path.last() + "`")
+            return Diagnostic.at(span, Code.INVALID_NAME, "`" + key + "` is not a valid name in `" + path.last() + "`")
                     .withLabel("use letters, digits, `.`, `_` and `-`");
         }
         Optional<ComposeVersion> since = schema.since(error.getSchemaLocation(), key);
         if (since.isPresent()) {
-            return Diagnostic.at(span, Code.NEWER_KEY, "`" + key + "` needs version " + since.get() + " of the format")
-                    .withLabel("this file says " + version)
-                    .withHelp("set `version: \"" + since.get() + "\"`, or leave `version` out");
+            return Diagnostic.at(span, Code.NEWER_KEY, "`" + key + "` requires compose file version " + since.get())
+                    .withLabel("this file has version " + version)
+                    .withHelp("set `version: \"" + since.get() + "\"`, or omit `version`");
         }
         Keys known = keys.computeIfAbsent(error.getSchemaLocation(), this::keys);
         String owner = path.length() == 0 ? "a compose file" : "`" + name(path) + "`";
@@ -113,13 +113,13 @@ final class SchemaMessages {
                 if (schema.format(error.getSchemaLocation()).equals("duration")) {
                     yield Optional.of("write it with a unit: `" + source(scalar) + "s`");
                 }
-                yield types.contains(" text ") ? Optional.of("quote it: \"" + source(scalar) + "\"") : Optional.empty();
+                yield types.contains(" a string ") ? Optional.of("quote it: \"" + source(scalar) + "\"") : Optional.empty();
             }
             case ScalarValue.Text(var text) ->
                 (types.contains("number") && text.matches("-?[0-9]+")) || (types.contains("true") && isBoolean(text))
                         ? Optional.of("write it without quotes")
                         : Optional.empty();
-            case ScalarValue.Null() -> Optional.of("give it a value, or leave the key out");
+            case ScalarValue.Null() -> Optional.of("provide a value, or remove the key");
         };
     }
 
@@ -143,32 +143,32 @@ final class SchemaMessages {
             for (Yaml item : sequence.items()) {
                 Span earlier = seen.putIfAbsent(JsonView.of(item), item.span());
                 if (earlier != null) {
-                    return Diagnostic.at(item.span(), Code.DUPLICATE_ITEM, "`" + name(path) + "` lists this twice")
-                            .withRelated(earlier, "the first one is here");
+                    return Diagnostic.at(item.span(), Code.DUPLICATE_ITEM, "`" + name(path) + "` contains this value twice")
+                            .withRelated(earlier, "first listed here");
                 }
             }
         }
-        return Diagnostic.at(node.span(), Code.DUPLICATE_ITEM, "`" + name(path) + "` lists a value twice");
+        return Diagnostic.at(node.span(), Code.DUPLICATE_ITEM, "`" + name(path) + "` contains a duplicate value");
     }
 
     private static Diagnostic wrongFormat(Error error, YamlPath path, Yaml node) {
         String text = node instanceof Yaml.Scalar scalar ? scalar.value().print() : "";
         return switch (error.getSchemaNode().asString()) {
             case "duration" ->
-                Diagnostic.at(node.span(), Code.INVALID_DURATION, "`" + name(path) + "` is no duration")
-                        .withLabel("write `1m30s`, `10s`, `500ms`");
+                Diagnostic.at(node.span(), Code.INVALID_DURATION, "`" + name(path) + "` is not a valid duration")
+                        .withLabel("for example, `1m30s`, `10s` or `500ms`");
             default ->
-                Diagnostic.at(node.span(), Code.INVALID_PORT, "this is no port: " + portReason(text))
+                Diagnostic.at(node.span(), Code.INVALID_PORT, "invalid port: " + portReason(text))
                         .withHelp(
                                 "write `target`, `published:target`, `address:published:target`, with `/udp` if needed");
         };
     }
 
     private static String portReason(String text) {
-        return PortSyntax.parse(text) instanceof PortSyntax.Invalid(var reason) ? reason : "it cannot be read";
+        return PortSyntax.parse(text) instanceof PortSyntax.Invalid(var reason) ? reason : "it cannot be parsed";
     }
 
-    /** {@code text or a list}, from one type of the schema or several; {@code `a` or `b`} for an enum. */
+    /** Describes schema types, as in {@code a string or a list}, or enum values, as in {@code `a` or `b`}. */
     private String words(JsonNode schemaNode) {
         return words.computeIfAbsent(schemaNode, SchemaMessages::read);
     }
@@ -180,9 +180,9 @@ final class SchemaMessages {
 
     private static String word(String type) {
         return switch (type) {
-            case "string" -> "text";
+            case "string" -> "a string";
             case "number" -> "a number";
-            case "integer" -> "a whole number";
+            case "integer" -> "an integer";
             case "boolean" -> "true or false";
             case "array" -> "a list";
             case "object" -> "a mapping";
@@ -196,7 +196,7 @@ final class SchemaMessages {
         return index ? path.parent().last() + "[" + path.last() + "]" : path.length() == 0 ? "the file" : path.last();
     }
 
-    /** The same mistake is often made all over a file; of very many different ones only the first are thought about. */
+    /** Caches suggestions, because a typo often repeats, and stops computing new ones at a limit. */
     private static Optional<String> suggestion(String key, Keys known) {
         return known.suggestions().size() >= Limits.SUGGESTIONS
                         && !known.suggestions().containsKey(key)

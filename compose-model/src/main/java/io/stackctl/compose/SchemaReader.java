@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads our own schema, and takes it for granted that it is right: into maps, lists, texts, numbers and truth values, as {@link QuickShape} needs it. */
+/**
+ * Parses the bundled schema into maps, lists, strings, numbers and booleans for {@link QuickShape}. Assumes that the
+ * input is valid JSON.
+ */
 final class SchemaReader {
     private final StreamTokenizer tokens;
 
@@ -16,7 +19,7 @@ final class SchemaReader {
         this.tokens = tokens;
     }
 
-    /** {@code json} without {@code \\u} in its texts. */
+    /** Parses JSON whose strings contain no Unicode escapes. */
     static Object read(String json) throws IOException {
         var tokens = new StreamTokenizer(new StringReader(json));
         tokens.ordinaryChar('/');
@@ -25,7 +28,7 @@ final class SchemaReader {
         return new SchemaReader(tokens).value();
     }
 
-    /** Begins at its first token, and ends at its last. */
+    /** Reads a value, starting at its first token and stopping at its last. */
     private Object value() throws IOException {
         return switch (tokens.ttype) {
             case '{' -> object();
@@ -33,7 +36,7 @@ final class SchemaReader {
             case '"' -> tokens.sval;
             case StreamTokenizer.TT_NUMBER -> (long) tokens.nval;
             case StreamTokenizer.TT_WORD -> Boolean.parseBoolean(tokens.sval);
-            default -> throw new IllegalStateException("the schema is no JSON at line " + tokens.lineno());
+            default -> throw new IllegalStateException("the schema is not valid JSON at line " + tokens.lineno());
         };
     }
 

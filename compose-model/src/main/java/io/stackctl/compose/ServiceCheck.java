@@ -56,8 +56,8 @@ final class ServiceCheck {
                 .ifPresent(platform -> report(
                         platform.span(),
                         Code.INVALID_VALUE,
-                        "`" + platform.value() + "` is no platform",
-                        "write `linux/amd64`"));
+                        "`" + platform.value() + "` is not a valid platform",
+                        "for example, `linux/amd64`"));
         if (reading == Reading.OURS) {
             duplicateTargets();
             service.ports().forEach(this::port);
@@ -78,7 +78,7 @@ final class ServiceCheck {
                     .map(Yaml::span)
                     .orElse(service.span());
             if (diagnostics.hasErrorWithin(whole)) {
-                return; // it may be there, with a mistake that has been reported
+                return; // the image may be present but invalid, which has already been reported
             }
             report(service.span(), Code.MISSING_IMAGE, "service `" + service.name() + "` has no image", "add `image:`");
         } else if (ImageReference.parse(service.image().get().value()).isEmpty()) {
@@ -87,8 +87,8 @@ final class ServiceCheck {
             report(
                     image.span(),
                     Code.INVALID_IMAGE,
-                    "`" + image.value() + "` is no name of an image",
-                    capitals ? "names of images have no capitals" : "write [host/]path[:tag][@digest]");
+                    "`" + image.value() + "` is not a valid image reference",
+                    capitals ? "repository names must be lowercase" : "write [host/]path[:tag][@digest]");
         }
     }
 
@@ -99,7 +99,7 @@ final class ServiceCheck {
             report(
                     mount.type().span(),
                     Code.INVALID_VOLUME,
-                    "`" + type + "` is no type of mount we can make",
+                    "mount type `" + type + "` is not supported",
                     "use volume, bind, tmpfs or npipe");
             return;
         }
@@ -110,7 +110,7 @@ final class ServiceCheck {
             report(mount.span(), Code.INVALID_VOLUME, "this mount has no target", "add `target: /path`");
         }
         if (type.equals("tmpfs") && mount.source().isPresent()) {
-            report(mount.source().get().span(), Code.INVALID_VOLUME, "a tmpfs mount has no source", "take it away");
+            report(mount.source().get().span(), Code.INVALID_VOLUME, "a tmpfs mount cannot have a source", "remove `source`");
         }
         if (type.equals("npipe") && mount.source().isEmpty()) {
             report(mount.span(), Code.INVALID_VOLUME, "a named pipe needs a source", "add `source:`");
@@ -127,8 +127,8 @@ final class ServiceCheck {
             report(
                     span,
                     Code.INVALID_VOLUME,
-                    "`" + block + "` options do not fit type `" + type + "`",
-                    "take them away");
+                    "`" + block + "` options cannot be used with type `" + type + "`",
+                    "remove these options");
         }
     }
 
@@ -141,7 +141,7 @@ final class ServiceCheck {
             if (earlier != null) {
                 diagnostics.add(Diagnostic.at(
                                 use.span(), Code.DUPLICATE_TARGET, "two " + kind + "s have the target `" + target + "`")
-                        .withRelated(earlier, "the first one is here"));
+                        .withRelated(earlier, "first used here"));
             }
         }
     }
@@ -171,7 +171,7 @@ final class ServiceCheck {
                                 mount.span(),
                                 Code.DUPLICATE_TARGET,
                                 "two mounts have the target `" + mount.target() + "`")
-                        .withRelated(earlier, "the first one is here"));
+                        .withRelated(earlier, "first used here"));
             }
         }
     }
@@ -180,7 +180,7 @@ final class ServiceCheck {
         long target = port.target().orElse(0L);
         long published = port.published().orElse(0L);
         if (target < 1 || target > 65_535 || published < 0 || published > 65_535) {
-            report(port.span(), Code.INVALID_PORT, "a port lies between 1 and 65535", "`target` is the port inside");
+            report(port.span(), Code.INVALID_PORT, "a port must be between 1 and 65535", "`target` is the container port");
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The long form of a service, key by key. */
+/** Normalizes a service to long syntax, key by key. */
 final class ServiceForms {
     private static final Form BUILD = Forms.group(Map.ofEntries(
             entry("args", EnvironmentForm::unresolved),
@@ -150,7 +150,7 @@ final class ServiceForms {
         return LimitAliases.apply(Yaml.Mapping.of(entries, service.span()), context);
     }
 
-    /** Docker keeps any extension field as it is; of ours, some have more than one form. */
+    /** Docker keeps extension fields unchanged. Some stackctl extensions have several forms and are normalized. */
     private static Optional<Yaml.Entry> extension(Yaml.Entry entry, Context context) {
         if (context.reading() == Reading.PEER) {
             return Optional.of(entry);
@@ -165,8 +165,8 @@ final class ServiceForms {
                 ? context.refuse(
                         mapping.span(),
                         Code.INVALID_COMMAND,
-                        "`x-pre-deploy` is a command",
-                        "write `./migrate` or a list of words")
+                        "`x-pre-deploy` must be a command",
+                        "use a string such as `./migrate`, or a list of arguments")
                 : Forms.command(entry.value(), context);
         return words.map(command -> new Yaml.Entry(entry.key(), command));
     }
@@ -180,7 +180,7 @@ final class ServiceForms {
         if (!(value instanceof Yaml.Mapping mapping)) {
             return Optional.empty();
         }
-        // The section as a whole is reported as ignored: what else is in it needs no word of its own.
+        // The whole section is reported as ignored, so its other keys need no warning.
         List<Yaml.Entry> known = mapping.entries().values().stream()
                 .filter(entry -> BUILD_KEYS.contains(entry.key().name()))
                 .toList();
@@ -190,24 +190,24 @@ final class ServiceForms {
     private static final List<String> BUILD_KEYS =
             List.of("args", "cache_from", "context", "dockerfile", "extra_hosts", "labels", "network", "target");
 
-    /** The permissions of a file; text is octal. */
+    /** Parses file permissions; a string is read as octal. */
     static Optional<Yaml> mode(Yaml value, Context context) {
         if (value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Text(var text)) {
             return text.matches("[0-7]{1,5}")
                     ? Optional.of(Yaml.Scalar.number(Integer.parseInt(text, OCTAL), value.span()))
-                    : context.refuse(value.span(), Code.INVALID_NUMBER, "these are no permissions", "write `0440`");
+                    : context.refuse(value.span(), Code.INVALID_NUMBER, "invalid file mode", "for example, `0440`");
         }
         return Forms.count(value, context);
     }
 
     private static final int OCTAL = 8;
 
-    /** Docker has the key in its schema and loses it on the way. */
+    /** Docker's schema allows this key, but Docker drops it during conversion. */
     private static Optional<Yaml> score(Yaml value, Context context) {
         if (context.reading() == Reading.OURS) {
             return Forms.number(value, context);
         }
-        context.warn(value.span(), Code.IGNORED_KEY, "`oom_score_adj` does not reach the container", "it is ignored");
+        context.warn(value.span(), Code.IGNORED_KEY, "`oom_score_adj` is not passed to the container", "it is ignored");
         return Optional.empty();
     }
 
@@ -244,12 +244,12 @@ final class ServiceForms {
                         .forEach(entry -> networks.add(new Yaml.Entry(
                                 entry.key(),
                                 ATTACHMENT.apply(entry.value(), context).orElse(nothing(entry.value())))));
-            case Yaml.Scalar _ -> {} // the schema refused it
+            case Yaml.Scalar _ -> {} // already rejected by the schema
         }
         return networks.isEmpty() ? Optional.empty() : Optional.of(Yaml.Mapping.of(networks, value.span()));
     }
 
-    /** What the key asks for is done before the files are merged. */
+    /** Drops a key that is resolved before the files are merged. */
     private static Optional<Yaml> nothing(Yaml value, Context context) {
         return Optional.empty();
     }
@@ -271,11 +271,11 @@ final class ServiceForms {
         return limits.isEmpty() ? Optional.empty() : Optional.of(Yaml.Mapping.of(limits, value.span()));
     }
 
-    /** One number for both; to Docker {@code 1e3} is none, here. */
+    /** Parses a single value for both the soft and hard limits. Docker rejects {@code 1e3} here. */
     private static Optional<Yaml> ulimit(Yaml value, Context context) {
         boolean real = value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Real;
         return real && context.reading() == Reading.PEER
-                ? context.refuse(value.span(), Code.WRONG_TYPE, "a limit must be a whole number", "write its digits")
+                ? context.refuse(value.span(), Code.WRONG_TYPE, "a ulimit must be an integer", "use digits only")
                 : Forms.number(value, context);
     }
 }

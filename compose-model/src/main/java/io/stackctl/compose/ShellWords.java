@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Splits a command line into words as a POSIX shell does, without expanding anything: single quotes keep all, in double
- * quotes and outside a backslash keeps the next character, and a word that starts with {@code #} starts a comment.
+ * Splits a command line into words like a POSIX shell, without expansion. Single quotes preserve everything, a
+ * backslash elsewhere escapes the next character, and a word that starts with {@code #} starts a comment.
  */
 public final class ShellWords {
     private final String text;
@@ -18,7 +18,7 @@ public final class ShellWords {
         this.text = text;
     }
 
-    /** The words, or empty if a quote or an escape is not finished. */
+    /** Returns the words, or empty if a quote or escape is unterminated. */
     public static Optional<List<String>> split(String text) {
         ShellWords words = new ShellWords(text);
         return words.readAll() ? Optional.of(List.copyOf(words.words)) : Optional.empty();

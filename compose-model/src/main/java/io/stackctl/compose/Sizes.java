@@ -12,13 +12,13 @@ public final class Sizes {
 
     private Sizes() {}
 
-    /** The bytes, or empty if the text is no size, or is negative, or has more than 63 bits. */
+    /** Returns the byte count, or empty if the size is invalid, negative or larger than 63 bits. */
     public static OptionalLong parse(String text) {
         OptionalLong size = parseAsPeer(text);
         return size.isPresent() && size.getAsLong() >= 0 ? size : OptionalLong.empty();
     }
 
-    /** The same, but that a size with more than 63 bits is the smallest number there is: so Go converts it. */
+    /** Like {@link #parse}, but an overflow yields {@code Long.MIN_VALUE}, as Go's conversion does. */
     static OptionalLong parseAsPeer(String text) {
         int last = lastOf(text, "0123456789. ");
         if (last < 0) {

@@ -9,14 +9,15 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Replaces the variables of one text: {@code $NAME}, {@code ${NAME}}, {@code ${NAME:-default}}, {@code ${NAME-default}},
- * {@code ${NAME:?message}}, {@code ${NAME?message}}, and {@code $$} for a dollar.
+ * Interpolates variables in one string: {@code $NAME}, {@code ${NAME}}, {@code ${NAME:-default}}, {@code
+ * ${NAME-default}}, {@code ${NAME:?message}}, {@code ${NAME?message}}, and {@code $$} for a dollar sign.
  *
- * <p>Two oddities of Docker are kept because files rely on what they mean. An operator works without braces, and then
- * takes all up to the next <code>}</code> or the end of the text. And operators are looked for by kind, not by place:
- * {@code :-}, then {@code -}, then {@code :?}, then {@code ?}; so <code>${A:?no-value}</code> has a default.
+ * <p>Two Docker quirks are preserved because existing files rely on them. First, an operator works without braces and
+ * then consumes everything up to the next <code>}</code> or the end of the string. Second, operators are matched by
+ * precedence, not position: {@code :-}, then {@code -}, then {@code :?}, then {@code ?}. As a result,
+ * <code>${A:?no-value}</code> has a default.
  *
- * <p>Our own reading also knows what Docker does not, see {@link NestedVariable}.
+ * <p>{@link Reading#OURS} also supports forms that Docker does not; see {@link NestedVariable}.
  */
 final class Template {
     private Template() {}
@@ -24,29 +25,29 @@ final class Template {
     sealed interface Result {}
 
     /**
-     * The text with its variables replaced.
+     * The interpolated string.
      *
-     * @param uses those that there is something to tell about: an oddity, or that a variable is not set (once for each)
-     * @param dropped places of dollars that mean nothing but stand before a variable: Docker drops such a dollar
-     *     without a word, and files that deploy with it must deploy here
+     * @param uses the references that need a warning: quirks, and unset variables (once each)
+     * @param dropped the indexes of stray dollar signs that precede a variable. Docker drops them silently, and files
+     *     that Docker deploys must deploy here too.
      */
     record Replaced(String text, List<Use> uses, List<Integer> dropped) implements Result {}
 
-    /** A dollar that starts neither a variable nor an escape; the place is an index into the text. */
+    /** A dollar sign, at this index, that starts neither a variable nor an escape. */
     record Malformed(int at) implements Result {}
 
-    /** A variable that must be set and is not. */
+    /** A required variable that is not set. */
     record Missing(String name, String message, int at, int length) implements Result {}
 
     /**
-     * One variable of the text.
+     * A reference to a variable.
      *
-     * @param set whether it had a value
-     * @param hasDefault whether the text says what to take when it has none
-     * @param oddity what is told about how it is written
+     * @param set whether the variable had a value
+     * @param hasDefault whether the reference provides a default
+     * @param oddity the syntax quirk to warn about
      */
     record Use(String name, boolean set, boolean hasDefault, Oddity oddity, int at, int length) {
-        /** Whether nothing takes the place of the variable. */
+        /** Returns whether the variable is unset and has no default. */
         boolean isEmpty() {
             return !set && !hasDefault;
         }
@@ -55,11 +56,11 @@ final class Template {
     /** Ways to write a variable that are worth a warning. */
     enum Oddity {
         NONE,
-        /** An operator stands without braces. */
+        /** An operator is used without braces. */
         BARE_OPERATOR,
-        /** The operator that counts is not the first one. */
+        /** The operator that takes effect is not the first one. */
         MISREAD_OPERATOR,
-        /** There are variables behind the operator, which Docker takes as they stand. */
+        /** Variables follow the operator; Docker treats them as literal text. */
         NESTED
     }
 
@@ -71,7 +72,7 @@ final class Template {
         return replace(text, variables, reading, Braces.of(text), 0);
     }
 
-    /** The first missing variable of a text and those behind it, up to a number. */
+    /** Returns the first missing variable and the missing variables after it, up to a limit. */
     static List<Missing> withOthers(
             Missing first, String text, Function<String, Optional<String>> variables, Reading reading) {
         List<Missing> all = new ArrayList<>(List.of(first));
@@ -85,7 +86,7 @@ final class Template {
         return all;
     }
 
-    /** @param depth of variables within variables */
+    /** @param depth the current nesting depth */
     static Result replace(
             String text, Function<String, Optional<String>> variables, Reading reading, Braces braces, int depth) {
         StringBuilder out = new StringBuilder();
@@ -156,7 +157,8 @@ final class Template {
         if (malformed.isEmpty() || lastUse > malformed.getLast()) {
             return new Replaced(out.toString(), uses, malformed);
         }
-        // Docker refuses this text. Compose keeps each dollar that starts no variable, unless a brace follows it.
+        // Docker rejects this string. Compose keeps each dollar sign that does not start a variable, unless a brace
+        // follows it.
         if (reading == Reading.OURS && !brokenBraces) {
             return new Replaced(withDollars(out, literal), uses, List.of());
         }
@@ -199,13 +201,14 @@ final class Template {
     }
 
     /**
-     * A variable as it stands in a text: {@code NAME}, or {@code NAME} with an operator and all up to the next brace.
+     * A variable reference as written: {@code NAME}, or {@code NAME} with an operator and the text up to the next
+     * brace.
      *
      * @param plain whether there is no operator
-     * @param end index of what comes after it
+     * @param end the index after the reference
      */
     private record Written(String body, boolean plain, boolean braced, int end) {
-        /** The variable whose dollar is at this index, if there is one. */
+        /** Parses the reference whose dollar sign is at this index, if there is one. */
         static Optional<Written> at(String text, int dollar) {
             boolean braced = text.startsWith("{", dollar + 1);
             int start = braced ? dollar + 2 : dollar + 1;

@@ -1,6 +1,6 @@
 package io.stackctl.compose;
 
-/** The formats of values that the schema names. */
+/** Checks the value formats that the schema refers to. */
 final class ValueFormats {
     static final String DURATION = "duration";
     static final String PORTS = "ports";

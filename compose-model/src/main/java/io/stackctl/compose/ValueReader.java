@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads values of a mapping that is in its long form, so that kinds and formats are certain. */
+/** Reads values from a normalized mapping, whose types and formats are already validated. */
 final class ValueReader {
     private final Yaml.Mapping mapping;
 
@@ -39,12 +39,12 @@ final class ValueReader {
         return mapping.span();
     }
 
-    /** Where a key stands, or the whole mapping if it is not there. */
+    /** Returns the position of a key, or of the whole mapping if the key is absent. */
     Span keySpan(String key) {
         return mapping.entry(key).map(entry -> entry.key().span()).orElse(mapping.span());
     }
 
-    /** Where a value stands, or the whole mapping if it is not there. */
+    /** Returns the position of a value, or of the whole mapping if the key is absent. */
     Span valueSpan(String key) {
         return mapping.get(key).map(Yaml::span).orElse(mapping.span());
     }
@@ -96,7 +96,7 @@ final class ValueReader {
         return mapping.get(key).orElse(mapping) instanceof Yaml.Sequence sequence ? sequence.items() : List.of();
     }
 
-    /** Most lists are not there, and a file may have very many services: nothing is made for those. */
+    /** Avoids allocating for absent lists, which are the common case in files with very many services. */
     private static <T> List<T> each(List<Yaml> items, Function<Yaml, Optional<T>> reader) {
         if (items.isEmpty()) {
             return List.of();

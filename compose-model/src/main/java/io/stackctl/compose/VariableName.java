@@ -1,10 +1,10 @@
 package io.stackctl.compose;
 
-/** The names that variables have: letters, digits and {@code _}, no digit first, all of them ASCII. */
+/** Scans variable names: ASCII letters, digits and {@code _}, not starting with a digit. */
 final class VariableName {
     private VariableName() {}
 
-    /** The index behind the name that starts at this index of the text; the same index if none does. */
+    /** Returns the index after the name that begins at {@code start}, or {@code start} if there is no name. */
     static int end(String text, int start) {
         int end = start;
         while (end < text.length() && isPart(text.charAt(end)) && !(end == start && isDigit(text.charAt(end)))) {

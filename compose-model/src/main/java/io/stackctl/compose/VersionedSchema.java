@@ -24,24 +24,26 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The schema of one version of the compose format: our one schema, with everything that is newer cut away.
+ * The schema for one version of the compose format, derived from the single bundled schema by removing newer keys.
  *
- * <p>Asked about files that {@link QuickShape} does not take. The dialect holds the dozen keywords the schema uses and no more, for building the
- * validator takes a while.
+ * <p>Used only for files that {@link QuickShape} does not accept. The dialect contains only the keywords that the
+ * schema uses, because building the validator is slow.
  */
 final class VersionedSchema {
     static final String RESOURCE = "/io/stackctl/schemas/compose/compose-v3.json";
     private static final String LOCATION = "https://stackctl.io/schemas/compose/compose-v3.json";
     private static final String DIALECT = "https://stackctl.io/schemas/compose/dialect";
 
-    /** In place of a version: a key of the Compose Specification, in files of every version, but not for Docker. */
+    /**
+     * A {@code since} value for Compose Specification keys, which stackctl allows in every version and Docker rejects.
+     */
     static final String SPECIFICATION = "spec";
 
     private record Key(ComposeVersion version, Reading reading) {}
 
     private static final Map<Key, VersionedSchema> MADE = new ConcurrentHashMap<>();
 
-    /** Our one schema; nobody changes it. */
+    /** Holds the bundled schema, which is never modified. */
     private static final class Whole {
         static final JsonNode SCHEMA = read();
     }
@@ -54,7 +56,7 @@ final class VersionedSchema {
         this.schema = schema;
     }
 
-    /** The schema of a version; made when it is first asked for, and kept: there are twice fourteen at most. */
+    /** Returns the schema for a version. Schemas are built lazily and cached; there are at most 28. */
     static VersionedSchema of(ComposeVersion version, Reading reading) {
         return MADE.computeIfAbsent(new Key(version, reading), VersionedSchema::make);
     }
@@ -75,7 +77,7 @@ final class VersionedSchema {
                 file, context -> context.executionConfig(config -> config.formatAssertionsEnabled(true)));
     }
 
-    /** The first version that knows a key of the object at this place of the schema, if a later one does. */
+    /** Returns the version that introduced a key of the object at this schema location, if the schema records one. */
     Optional<ComposeVersion> since(SchemaLocation location, String key) {
         return properties(location)
                 .map(properties -> properties.path(key).path("since").asString(""))
@@ -83,12 +85,12 @@ final class VersionedSchema {
                 .flatMap(ComposeVersion::parse);
     }
 
-    /** The format of the value at this place of the schema; empty if it has none. */
+    /** Returns the format of the value at this schema location, or an empty string. */
     String format(SchemaLocation keyword) {
         return parent(keyword).path("format").asString("");
     }
 
-    /** The keys of the object at this place of the schema. */
+    /** Returns the keys of the object at this schema location. */
     List<String> keys(SchemaLocation location) {
         return properties(location)
                 .map(properties -> List.copyOf(properties.propertyNames()))
@@ -99,7 +101,7 @@ final class VersionedSchema {
         return Optional.of(parent(keyword).path("properties")).filter(JsonNode::isObject);
     }
 
-    /** The object of the schema that holds a keyword. */
+    /** Returns the schema object that contains a keyword. */
     private JsonNode parent(SchemaLocation keyword) {
         JsonNode node = whole;
         for (int i = 0; i < keyword.getFragment().getNameCount() - 1; i++) {
@@ -135,7 +137,7 @@ final class VersionedSchema {
         node.forEach(child -> cut(child, version));
     }
 
-    /** Where Docker's schema of a version asks for less than ours. */
+    /** Relaxes rules where Docker's schema for the version is less strict. */
     private static void cutRules(ObjectNode object, Key version) {
         JsonNode uniqueBefore = object.remove("uniqueBefore");
         if (uniqueBefore != null && !isNewer(uniqueBefore, version)) {

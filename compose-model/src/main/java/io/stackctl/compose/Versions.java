@@ -6,7 +6,7 @@ import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 
-/** Whether the files of one command have one version. */
+/** Checks that all files of one command have the same version. */
 final class Versions {
     private Versions() {}
 
@@ -17,8 +17,8 @@ final class Versions {
         if (!ignored && !first.version().equals(other.version())) {
             String message = "the files have different versions: " + first.version() + " and " + other.version();
             Diagnostic mismatch = Diagnostic.at(versionKey(other), Code.VERSION_MISMATCH, message)
-                    .withLabel("this file says " + other.version())
-                    .withRelated(versionKey(first), "the first file says " + first.version());
+                    .withLabel("this file has version " + other.version())
+                    .withRelated(versionKey(first), "the first file has version " + first.version());
             boolean unsaid = first.root().get("version").isEmpty()
                     || other.root().get("version").isEmpty();
             diagnostics.add(unsaid ? mismatch.withHelp("a file without `version` has version 3.13") : mismatch);

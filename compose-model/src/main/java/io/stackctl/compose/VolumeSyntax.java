@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The short form of a volume: {@code [source:]target[:options]}. A single letter before a colon is a Windows drive, so
- * {@code d:/x} has no source.
+ * Parses the short volume syntax, {@code [source:]target[:options]}. A single letter before a colon is a Windows drive,
+ * so {@code d:/x} has no source.
  */
 final class VolumeSyntax {
     private static final Set<String> PROPAGATIONS =
@@ -19,9 +19,9 @@ final class VolumeSyntax {
     sealed interface Result {}
 
     /**
-     * The parts of the short form.
+     * The parsed parts.
      *
-     * @param ignored options that mean nothing
+     * @param ignored unsupported options
      */
     record Parsed(
             boolean bind,
@@ -44,10 +44,10 @@ final class VolumeSyntax {
         }
         List<String> sections = sections(text);
         if (sections.stream().anyMatch(String::isEmpty)) {
-            return new Invalid("a part between colons is empty");
+            return new Invalid("empty section between colons");
         }
         if (sections.size() > 3) {
-            return new Invalid("it has more than the three parts source:target:options");
+            return new Invalid("too many colons; expected source:target:options");
         }
         if (sections.size() == 1) {
             return anonymous(text);

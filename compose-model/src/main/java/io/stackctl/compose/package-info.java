@@ -1,7 +1,8 @@
 /**
- * From compose files to one checked model: read, replace variables, check the shape, bring to long forms, merge, bind,
- * check references. The entry point is {@link io.stackctl.compose.ComposeLoader}; files and variables come in through
- * {@link io.stackctl.compose.Files} and {@link io.stackctl.compose.Environment}.
+ * Loads compose files into one validated model. The phases are: read, interpolate variables, validate against the
+ * schema, normalize to long syntax, merge, bind, and check references. The entry point is {@link
+ * io.stackctl.compose.ComposeLoader}; {@link io.stackctl.compose.Files} and {@link io.stackctl.compose.Environment}
+ * supply files and variables.
  */
 @NullMarked
 package io.stackctl.compose;

@@ -3,7 +3,7 @@ package io.stackctl.convert;
 import io.stackctl.compose.model.Access;
 import io.stackctl.spec.NodeAccess;
 
-/** Converts what a container is given of its node. */
+/** Converts a container's host access settings. */
 final class AccessConverter {
     private AccessConverter() {}
 

@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Fields of requests that are left out when they say nothing. */
+/** Writes request fields, omitting empty values. */
 final class Bodies {
     private Bodies() {}
 

@@ -6,8 +6,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Capabilities in one spelling: upper case with the prefix {@code CAP_}, sorted, each once. What is added is not dropped;
- * {@code ALL} stands for every other name on its side.
+ * Normalized capability lists: uppercase, prefixed with {@code CAP_}, sorted and deduplicated. An added capability is
+ * never dropped, and {@code ALL} replaces all other names in its list.
  */
 public record Capabilities(List<String> added, List<String> dropped) {
     private static final String ALL = "ALL";

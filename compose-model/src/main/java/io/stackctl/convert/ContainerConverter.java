@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts what a task of a service runs. */
+/** Converts a service's container settings to a container spec. */
 final class ContainerConverter {
     private final Scope scope;
     private final ComposeFile file;

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a task runs, as keys of a service of an exported file. */
+/** Exports a container spec as the keys of a compose service. */
 final class ContainerExport {
     private final ObjectNode body;
     private final ContainerSpec spec;
@@ -46,7 +46,7 @@ final class ContainerExport {
         export.access();
     }
 
-    /** What docker stack ignores is written; what it refuses is written too, and told. */
+    /** Writes every key, and warns about the keys that {@code docker stack} rejects. */
     private void access() {
         var access = spec.access();
         Bodies.texts(
@@ -68,12 +68,12 @@ final class ContainerExport {
         access.runtime().ifPresent(runtime -> body.put("runtime", runtime));
         for (var key : List.of("device_cgroup_rules", "cgroup", "uts", "runtime")) {
             if (body.has(key)) {
-                warn.accept("`" + key + "` is a key that docker stack refuses");
+                warn.accept("docker stack rejects the key `" + key + "`");
             }
         }
     }
 
-    /** As the file had it, where that means the same image. */
+    /** Returns the image as the original file wrote it, if that still refers to the same image. */
     static String image(ServiceSpec service) {
         var image = service.container().image();
         return Optional.ofNullable(service.labels().get(Scope.IMAGE_LABEL))
@@ -93,14 +93,14 @@ final class ContainerExport {
                     .filter(variable -> !variable.isEmpty() && !variable.startsWith("="))
                     .forEach(variable -> variable(environment, variable));
             if (environment.size() < command.environment().size()) {
-                warn.accept("variables without a name, or given twice, are left out");
+                warn.accept("unnamed and duplicate environment variables are omitted");
             }
         }
         command.workingDirectory().ifPresent(folder -> body.put("working_dir", folder));
         command.user().ifPresent(user -> body.put("user", user));
         if (!command.groups().isEmpty()) {
             Bodies.texts(body, "group_add", command.groups());
-            warn.accept("`group_add` is a key that docker stack refuses");
+            warn.accept("docker stack rejects the key `group_add`");
         }
         Bodies.flag(body, "tty", command.tty());
         Bodies.flag(body, "stdin_open", command.openStdin());
@@ -132,20 +132,23 @@ final class ContainerExport {
         once("dns", naming.servers());
         once("dns_search", naming.search());
         if (!naming.options().isEmpty()) {
-            warn.accept("DNS options are left out, no file can say them");
+            warn.accept("DNS options are omitted because a docker stack file cannot express them");
         }
     }
 
-    /** Lists of a file hold nothing twice. */
+    /** Removes duplicates, which the schema rejects. */
     private void once(String key, List<String> texts) {
         var distinct = texts.stream().distinct().toList();
         Bodies.texts(body, key, distinct);
         if (distinct.size() < texts.size()) {
-            warn.accept("what `" + key + "` lists twice is written once");
+            warn.accept("duplicate entries in `" + key + "` are omitted");
         }
     }
 
-    /** Memory with a file mode has only a short form, and what has that comes after all else. */
+    /**
+     * A tmpfs mount with a mode needs the short {@code tmpfs} key, whose mounts come last. Later tmpfs mounts use it
+     * too, to keep their order.
+     */
     private void mounts() {
         boolean brief = false;
         for (var mount : spec.mounts()) {
@@ -173,7 +176,7 @@ final class ContainerExport {
                 one.put("type", "bind").put("source", bind.source());
                 bind.propagation().ifPresent(how -> one.putObject("bind").put("propagation", how));
                 if (bind.createSource()) {
-                    warn.accept("that " + bind.source() + " is created is left out, no file can say it");
+                    warn.accept("the option to create " + bind.source() + " is omitted because a docker stack file cannot express it");
                 }
             }
             case MountSpec.Volume volume -> {

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a task runs, as a part of the request that creates its service. */
+/** Builds the {@code ContainerSpec} part of a service create request. */
 final class ContainerRequestBody {
     private final ContainerSpec spec;
     private final Service written;
@@ -29,7 +29,7 @@ final class ContainerRequestBody {
         this.written = written;
     }
 
-    /** @param configNames what the configs of the file are called in the cluster */
+    /** @param configNames maps a config's key in the file to its name in the cluster */
     static ObjectNode of(ContainerSpec spec, Service written, UnaryOperator<String> configNames) {
         ContainerRequestBody request = new ContainerRequestBody(spec, written);
         request.process();
@@ -99,7 +99,7 @@ final class ContainerRequestBody {
         body.putObject("Privileges");
     }
 
-    /** Not in the spec, for we have no Windows nodes; a warning has said so. */
+    /** Reads from the file because the spec has no credential spec: Windows nodes are not supported. */
     private void credentials(Security.CredentialSpec given, UnaryOperator<String> configNames) {
         ObjectNode credentials = body.withObjectProperty("Privileges").putObject("CredentialSpec");
         given.file().ifPresent(file -> credentials.put("File", file));
@@ -110,7 +110,7 @@ final class ContainerRequestBody {
         });
     }
 
-    /** A config that no file of the container holds; among the others by its name. */
+    /** Inserts, in name order, a reference to a config that is not mounted as a file. */
     private void runtimeConfig(String name) {
         ArrayNode configs = body.withArrayProperty("Configs");
         int place = 0;
@@ -121,7 +121,7 @@ final class ContainerRequestBody {
         configs.insertObject(place).put("ConfigID", id("Config", name)).put("ConfigName", name);
     }
 
-    /** Without those of the short key {@code tmpfs}, which Docker does not send. */
+    /** Omits mounts from the short {@code tmpfs} key, which Docker does not send. */
     private void mounts() {
         Set<String> targets = written.mounts().stream().map(Mount::target).collect(Collectors.toSet());
         List<MountSpec> sent = spec.mounts().stream()
@@ -168,7 +168,7 @@ final class ContainerRequestBody {
         });
     }
 
-    /** Ids are given by a cluster: in their place stands a name of the same form for every object. */
+    /** IDs are assigned by a cluster, so a placeholder derived from the name is used instead. */
     private void files(String list, String kind, List<FileReference> references) {
         if (references.isEmpty()) {
             return;

@@ -13,7 +13,7 @@ import java.util.Locale;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The {@code deploy} section of a service of an exported file. What is a default is not written. */
+/** Exports a service's {@code deploy} section, omitting defaults. */
 final class DeployExport {
     private static final int CPU_DIGITS = 9;
 

@@ -20,11 +20,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A stack as the requests with which Docker's deploy would create it: the Engine API's shape, networks first, then
- * secrets, configs and services, each sorted by name.
+ * Renders a stack as the Engine API requests that {@code docker stack deploy} would send: networks, then secrets,
+ * configs and services, each sorted by name.
  *
- * <p>Every value is the spec's. The spec is total and the API is not: the file is asked only which of them were written,
- * and in which spelling, because Docker sends nothing else.
+ * <p>Values come from the spec, which has every default filled in. Docker sends only what the file specifies, so the
+ * file determines which fields appear and how they are spelled.
  */
 public final class EngineRequests {
     private final Scope scope;
@@ -40,15 +40,18 @@ public final class EngineRequests {
     }
 
     /**
-     * The requests as one JSON array of {@code path} and {@code body}; it ends with a line break.
+     * Returns the requests as a JSON array of {@code path} and {@code body}, ending with a line break.
      *
-     * @param file what the stack was converted from
+     * @param file the file that the stack was converted from
      */
     public static String print(StackConverter.Converted converted, ComposeFile file) {
         return print(converted, file, Reading.PEER);
     }
 
-    /** In our own reading, the requests also hold what docker stack drops, wherever the API has a field for it. */
+    /**
+     * With {@link Reading#OURS}, the requests also include settings that {@code docker stack} drops, if the API has
+     * fields for them.
+     */
     public static String print(StackConverter.Converted converted, ComposeFile file, Reading reading) {
         StackSpec stack = converted.stack().orElseThrow();
         EngineRequests requests = new EngineRequests(new Scope(stack.name()), file, reading);

@@ -1,6 +1,6 @@
 package io.stackctl.convert;
 
-/** The content of one secret or config, under the name it has in the cluster. The text form shows its size only. */
+/** The content of a secret or config, with its name in the cluster. {@code toString} omits the content. */
 public final class FileContent {
     private final String name;
     private final byte[] bytes;

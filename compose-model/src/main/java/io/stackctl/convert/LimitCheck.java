@@ -10,7 +10,7 @@ import io.stackctl.yaml.Yaml;
 import io.stackctl.yaml.YamlPath;
 import java.util.Optional;
 
-/** Reports counts that a manager would refuse, at their place in the file. */
+/** Reports counts that exceed the manager's limits, at their position in the file. */
 final class LimitCheck {
     private LimitCheck() {}
 
@@ -28,6 +28,6 @@ final class LimitCheck {
     private static Diagnostic diagnostic(Yaml owner, SpecLimits.Violation violation) {
         var place = YamlPath.of(violation.key().split("\\.", -1)).find(owner).orElse(owner);
         return Diagnostic.at(place.span(), Code.LIMIT_EXCEEDED, violation.message())
-                .withLabel("use fewer");
+                .withLabel("reduce the number");
     }
 }

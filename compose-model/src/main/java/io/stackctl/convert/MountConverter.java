@@ -99,7 +99,7 @@ final class MountConverter {
                 driver);
     }
 
-    /** {@code path:options}, as for a container: {@code size=64m}, {@code mode=1777}, {@code ro}. */
+    /** Parses {@code path:options}, with the options {@code size=64m}, {@code mode=1777} and {@code ro}. */
     private MountSpec tmpfs(Located<String> tmpfs) {
         int colon = tmpfs.value().indexOf(':');
         String path = colon < 0 ? tmpfs.value() : tmpfs.value().substring(0, colon);
@@ -117,7 +117,7 @@ final class MountConverter {
             } else if (!option.isEmpty() && !option.equals("rw")) {
                 diagnostics.add(
                         Diagnostic.at(tmpfs.span(), Code.IGNORED_KEY, "the tmpfs option `" + option + "` has no effect")
-                                .withLabel("size, mode and ro have"));
+                                .withLabel("the supported options are size, mode and ro"));
             }
         }
         return new MountSpec.Tmpfs(path, readOnly, size, mode);

@@ -21,11 +21,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Converts networks and the attachments of services. Only networks that a service uses are made; a service that names
- * none is on {@code default}, which exists in every stack.
+ * Converts networks and service attachments. Only networks that a service uses are created. A service without networks
+ * joins the stack's {@code default} network.
  */
 final class NetworkConverter {
-    /** Networks of the engine, on which there are no names. */
+    /** The engine's predefined networks, which do not support aliases. */
     static final Set<String> PREDEFINED = Set.of("bridge", "default", "host", "none");
 
     private final Scope scope;
@@ -70,7 +70,10 @@ final class NetworkConverter {
                 .toList();
     }
 
-    /** Sorted by the network's name; the service's own key is an alias on each but the engine's own. */
+    /**
+     * Returns attachments sorted by network name. The service's key is added as an alias, except on predefined
+     * networks.
+     */
     List<NetworkAttachment> attachments(Service service) {
         List<NetworkAttachment> attachments = new ArrayList<>();
         Optional<String> mode = mode(service);
@@ -94,7 +97,7 @@ final class NetworkConverter {
         return attachments;
     }
 
-    /** The engine's own networks know no names. */
+    /** Predefined networks do not support aliases. */
     private static List<String> aliases(String network, List<String> given, Service service) {
         List<String> aliases = new ArrayList<>(given);
         if (!PREDEFINED.contains(network)) {
@@ -103,7 +106,7 @@ final class NetworkConverter {
         return aliases;
     }
 
-    /** The engine's own network that the service is on in place of the stack's; Docker ignores the key. */
+    /** Returns the {@code network_mode} that replaces the stack's networks. Docker ignores this key. */
     private Optional<String> mode(Service service) {
         return reading == Reading.OURS ? service.access().networkMode() : Optional.empty();
     }

@@ -2,7 +2,7 @@ package io.stackctl.convert;
 
 import io.stackctl.spec.ServiceSpec;
 
-/** A service of which nothing but a name and an image is said: all else is a default. */
+/** Creates a service spec from a name and an image, with defaults for everything else. */
 public final class NewService {
     private NewService() {}
 

@@ -35,7 +35,7 @@ final class ObjectNames {
                         "network",
                         name,
                         network.span(),
-                        "use letters, digits, `-`, `_` and `.`, the first and last a letter or digit");
+                        "use letters, digits, `-`, `_` and `.`, and start and end with a letter or digit");
             }
         }
     }
@@ -49,7 +49,7 @@ final class ObjectNames {
                         "secret or config",
                         name,
                         object.span(),
-                        "use letters, digits, `-`, `_` and `.`, the first and last a letter or digit");
+                        "use letters, digits, `-`, `_` and `.`, and start and end with a letter or digit");
             }
         }
     }
@@ -65,14 +65,14 @@ final class ObjectNames {
             diagnostics.add(Diagnostic.at(
                             span,
                             Code.INVALID_OBJECT_NAME,
-                            kind + " `" + name + "` has a name of " + name.length() + " characters")
-                    .withLabel(longest + " are allowed, the stack's name included"));
+                            kind + " name `" + name + "` is too long: " + name.length() + " characters")
+                    .withLabel("the limit is " + longest + ", including the stack name"));
         }
         return name.length() <= longest;
     }
 
     private void refuse(String kind, String name, Span span, String remedy) {
-        diagnostics.add(Diagnostic.at(span, Code.INVALID_OBJECT_NAME, "`" + name + "` is no name of a " + kind)
+        diagnostics.add(Diagnostic.at(span, Code.INVALID_OBJECT_NAME, "`" + name + "` is not a valid " + kind + " name")
                 .withLabel(remedy));
     }
 }

@@ -19,7 +19,7 @@ final class PeerSort<T> {
 
     private final List<T> items;
     private final Comparator<T> order;
-    /** Of the last choice of a pivot. */
+    /** The number of swaps during the last pivot selection. */
     private int swaps;
 
     private PeerSort(List<T> items, Comparator<T> order) {
@@ -81,7 +81,7 @@ final class PeerSort<T> {
         items.subList(from, to).sort(order);
     }
 
-    /** The place of the pivot; {@code swaps} tells how well the range is sorted. */
+    /** Returns the pivot index, and sets {@code swaps} as a measure of how sorted the range is. */
     private int pivot(int from, int to) {
         int quarter = (to - from) / 4;
         int low = from + quarter;
@@ -120,7 +120,7 @@ final class PeerSort<T> {
         return middle;
     }
 
-    /** Whether the range was nearly sorted, and is sorted now. */
+    /** Finishes sorting a nearly sorted range, and returns whether it succeeded. */
     private boolean sortedWithFewShifts(int from, int to) {
         int place = from + 1;
         for (int shift = 0; shift < SHIFTS; shift++) {
@@ -144,7 +144,7 @@ final class PeerSort<T> {
         return false;
     }
 
-    /** Whether the smaller ones stand before the others already. */
+    /** Returns whether the range is already partitioned around the pivot. */
     private boolean isPartitioned(int from, int to, int pivot) {
         T value = items.get(pivot);
         List<T> others = new ArrayList<>(items.subList(from, to));
@@ -175,7 +175,7 @@ final class PeerSort<T> {
         }
     }
 
-    /** Those equal to the pivot first; answers where the larger ones begin. */
+    /** Moves elements equal to the pivot to the front, and returns the index of the first larger element. */
     private int partitionEqual(int from, int to, int pivot) {
         swap(from, pivot);
         int left = from + 1;

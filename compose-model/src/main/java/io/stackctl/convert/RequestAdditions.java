@@ -7,7 +7,10 @@ import io.stackctl.spec.ServiceSpec;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds to a service's request what stackctl honours, docker stack does not send, and the Engine API has a field for. */
+/**
+ * Adds to a service request the settings that stackctl applies and {@code docker stack} does not send, if the Engine
+ * API has fields for them.
+ */
 final class RequestAdditions {
     private RequestAdditions() {}
 
@@ -42,7 +45,7 @@ final class RequestAdditions {
                 .ifPresent(condition -> task.withObjectProperty("RestartPolicy").put("Condition", condition.value()));
     }
 
-    /** The mounts of {@code volumes} are in the request already; those of {@code tmpfs} follow them in the spec. */
+    /** Mounts from {@code volumes} are already in the request; mounts from {@code tmpfs} follow them in the spec. */
     private static void mount(ArrayNode mounts, int index, MountSpec mount) {
         ObjectNode body = mounts.get(index) instanceof ObjectNode present ? present : mounts.addObject();
         if (mount instanceof MountSpec.Tmpfs tmpfs) {

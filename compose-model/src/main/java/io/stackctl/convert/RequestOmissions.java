@@ -9,22 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a stack's spec holds and {@link EngineRequests} does not print, because it has no field in a request of docker stack. */
+/** Lists the settings of a stack that {@link EngineRequests} omits because Docker's requests have no field for them. */
 public final class RequestOmissions {
     private RequestOmissions() {}
 
-    /** One line for each service that loses something. */
+    /** Returns one line for each affected service. */
     public static List<String> of(StackSpec stack) {
         List<String> lines = new ArrayList<>();
         for (ServiceSpec spec : stack.services()) {
             List<String> keys = keys(spec);
             if (!keys.isEmpty()) {
-                lines.add("the request for " + spec.name() + " leaves out " + String.join(", ", keys)
-                        + "; stackctl deploy honours them");
+                lines.add("the request for " + spec.name() + " omits " + String.join(", ", keys) + "; stackctl deploy applies them");
             }
             if (spec.ports().stream().anyMatch(port -> port.hostAddress().isPresent())) {
-                lines.add("the request for " + spec.name()
-                        + " has a port with HostIP, which only stackctl honours; Docker publishes it on every address");
+                lines.add("the request for " + spec.name() + " has a port with HostIP, which only stackctl supports; Docker publishes it on every address");
             }
         }
         return lines;

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts how tasks are replaced: updates, rollbacks and restarts. */
+/** Converts update, rollback and restart policies. */
 final class RolloutConverter {
     private RolloutConverter() {}
 
@@ -36,7 +36,7 @@ final class RolloutConverter {
                 Words.constant(List.of(Rollout.Order.values()), given.order(), standard.order()));
     }
 
-    /** {@code deploy.restart_policy}, else the older {@code restart}, else the default. */
+    /** Uses {@code deploy.restart_policy}, then the legacy {@code restart}, then the default. */
     static Restart restart(Service service) {
         return service.deploy()
                 .restartPolicy()
@@ -67,7 +67,7 @@ final class RolloutConverter {
                 legacy.condition().orElse(standard.condition()), delay, legacy.attempts(), standard.window());
     }
 
-    /** Counts beyond what an int holds are as good as the largest int. */
+    /** Clamps a count to the int range. */
     static int toInt(long number) {
         return (int) Math.min(number, Integer.MAX_VALUE);
     }

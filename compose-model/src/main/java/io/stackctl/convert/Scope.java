@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The stack that objects belong to: it gives them their names and their label. */
+/** A stack's namespace, which provides the name prefix and label for its objects. */
 record Scope(String stack) {
-    /** On services: the image as the file names it, before tag and digest were added. */
+    /** The service label that holds the image as written in the file, before a tag or digest is added. */
     static final String IMAGE_LABEL = "com.docker.stack.image";
 
     String name(String key) {
@@ -26,7 +26,7 @@ record Scope(String stack) {
         return labels;
     }
 
-    /** Without those that come by themselves. */
+    /** Returns the labels without the automatic namespace label. */
     SortedMap<String, String> own(SortedMap<String, String> labels) {
         SortedMap<String, String> own = new TreeMap<>(labels);
         own.remove(Namespace.LABEL, stack);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Converts the uses of secrets and configs by services. */
+/** Converts a service's references to secrets and configs. */
 final class SecretConverter {
     private static final Comparator<FileReference> ORDER =
             Comparator.comparing(FileReference::name).thenComparing(FileReference::target);
@@ -21,7 +21,7 @@ final class SecretConverter {
         this.scope = scope;
     }
 
-    /** Sorted by name and target; without a target the key is the name of the file. */
+    /** Returns references sorted by name and target. The target defaults to the key. */
     List<FileReference> convert(List<FileUse> uses, SortedMap<String, FileObject> objects) {
         return uses.stream().map(use -> convert(use, objects)).sorted(ORDER).toList();
     }

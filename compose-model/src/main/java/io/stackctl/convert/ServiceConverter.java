@@ -80,7 +80,7 @@ final class ServiceConverter {
         return Optional.of(new Dependencies(on));
     }
 
-    /** On the node's own network a container listens on the node's ports by itself. */
+    /** With {@code network_mode}, no ports are published: on the host network the container binds them itself. */
     private List<PortSpec> ports(Service service) {
         boolean ofNode =
                 reading == Reading.OURS && service.access().networkMode().isPresent();
@@ -144,7 +144,7 @@ final class ServiceConverter {
                         .toList());
     }
 
-    /** What is no constraint stays as a whole: only Docker's reading lets it pass, and no node meets it. */
+    /** An invalid constraint, which only {@link Reading#PEER} allows, becomes a constraint that no node satisfies. */
     private static Constraint constraint(String text) {
         return switch (Constraint.parse(text)) {
             case Constraint.Parsed.Valid(var constraint) -> constraint;
@@ -159,7 +159,7 @@ final class ServiceConverter {
                 lease(pace.lease()));
     }
 
-    /** What does not fit was refused. */
+    /** Invalid schedules have already been rejected. */
     private static Optional<Schedule> schedule(io.stackctl.compose.model.Schedule given) {
         return Optional.of(new Schedule(
                 given.cron().value().strip(),
@@ -168,7 +168,7 @@ final class ServiceConverter {
                 given.keep().map(keep -> Integer.parseInt(keep.value())).orElse(Schedule.DEFAULT_KEEP)));
     }
 
-    /** One that is too short was refused, but for Docker, which takes no notice of the key. */
+    /** A lease that is too short has already been rejected, except under {@link Reading#PEER}, where it is ignored. */
     private static Optional<Lease> lease(Optional<Located<String>> given) {
         return given.map(Located::value)
                 .flatMap(GoDurations::parse)

@@ -14,7 +14,7 @@ import java.util.Locale;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One service of an exported file. */
+/** Exports one service to a compose file. */
 final class ServiceExport {
     private final ServiceSpec spec;
     private final ShortNames names;
@@ -49,10 +49,10 @@ final class ServiceExport {
         warnings.add("service " + key + ": " + text);
     }
 
-    /** A service that names no network is on the stack's default one. */
+    /** A service without {@code networks} joins the stack's default network. */
     private void networks() {
         if (spec.networks().isEmpty()) {
-            warn("it is on no network, and in a file it is on `default`");
+            warn("it has no network, but the exported file attaches it to `default`");
             return;
         }
         var usual = spec.networks().size() == 1
@@ -65,7 +65,7 @@ final class ServiceExport {
         spec.networks().forEach(attachment -> all.set(names.of(attachment.network()), network(attachment)));
     }
 
-    /** The service's own key is an alias by itself. */
+    /** Omits the alias for the service's own key, which is added automatically. */
     private ObjectNode network(NetworkAttachment attachment) {
         var network = JsonNodeFactory.instance.objectNode();
         var aliases = new ArrayList<>(attachment.aliases());
@@ -85,7 +85,7 @@ final class ServiceExport {
         var ports = body.putArray("ports");
         var distinct = spec.ports().stream().distinct().toList();
         if (distinct.size() < spec.ports().size()) {
-            warn("a port that is published twice is written once");
+            warn("a duplicate published port is omitted");
         }
         for (var port : distinct) {
             boolean ingress = port.mode() == PortSpec.PublishMode.INGRESS;
@@ -103,15 +103,15 @@ final class ServiceExport {
             one.put("mode", port.mode().name().toLowerCase(Locale.ROOT));
             port.hostAddress().ifPresent(address -> {
                 one.put("host_ip", address);
-                warn("`host_ip` of port " + port.target() + " is a key that docker stack refuses");
+                warn("docker stack rejects the key `host_ip` of port " + port.target());
             });
             port.park().ifPresent(time -> {
                 one.put("x-park", GoDurations.print(time));
-                warn("`x-park` of port " + port.target() + " is a key that docker stack refuses");
+                warn("docker stack rejects the key `x-park` of port " + port.target());
             });
             if (port.proxyProtocol()) {
                 one.putObject("x-publish").put("proxy_protocol", "v2");
-                warn("`x-publish` of port " + port.target() + " is a key that docker stack refuses");
+                warn("docker stack rejects the key `x-publish` of port " + port.target());
             }
         }
     }
@@ -137,17 +137,17 @@ final class ServiceExport {
         var policy = spec.container().pull();
         if (policy != ContainerSpec.PullPolicy.MISSING) {
             body.put("pull_policy", policy.name().toLowerCase(Locale.ROOT));
-            warn("`pull_policy` is a key that docker stack refuses");
+            warn("docker stack rejects the key `pull_policy`");
         }
     }
 
-    /** A list where that says it all, for docker stack reads nothing else. */
+    /** Uses the list form where possible, because {@code docker stack} accepts no other. */
     private void dependencies(Dependencies dependencies) {
         if (dependencies.on().values().stream().allMatch(condition -> condition == Condition.STARTED)) {
             Bodies.texts(body, "depends_on", List.copyOf(dependencies.on().keySet()));
             return;
         }
-        warn("docker stack refuses the conditions of `depends_on`");
+        warn("docker stack rejects conditions in `depends_on`");
         var all = body.putObject("depends_on");
         dependencies
                 .on()
@@ -163,7 +163,7 @@ final class ServiceExport {
 
     private void unsaid() {
         if (!spec.placement().platforms().isEmpty()) {
-            warn("the platforms that it is bound to are left out");
+            warn("its platform constraints are omitted");
         }
     }
 }

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The request that creates one service. */
+/** Builds the request that creates one service. */
 final class ServiceRequest {
     private final ServiceSpec spec;
     private final Service written;
@@ -32,7 +32,7 @@ final class ServiceRequest {
         this.deploy = written.deploy();
     }
 
-    /** @param configNames what the configs of the file are called in the cluster */
+    /** @param configNames maps a config's key in the file to its name in the cluster */
     static ObjectNode of(ServiceSpec spec, Service written, UnaryOperator<String> configNames, Reading reading) {
         ObjectNode body = new ServiceRequest(spec, written, configNames).body();
         if (reading == Reading.OURS) {
@@ -112,7 +112,7 @@ final class ServiceRequest {
         return resources;
     }
 
-    /** {@code restart: no} sends nothing, so that the manager's own default counts. */
+    /** {@code restart: no} sends nothing, so the manager's default applies. */
     private void restart(ObjectNode task) {
         Restart restart = spec.restart();
         if (deploy.restartPolicy().isPresent()) {
@@ -171,7 +171,7 @@ final class ServiceRequest {
         given.monitor()
                 .ifPresent(monitor ->
                         Bodies.number(body, "Monitor", monitor.value().toNanos()));
-        // The API has single precision: 0.1 is sent as 0.1.
+        // The API uses single precision; a float prints 0.1 as 0.1.
         body.put(
                 "MaxFailureRatio",
                 given.maxFailureRatio()

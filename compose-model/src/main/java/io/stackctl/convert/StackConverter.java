@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Converts a checked compose file to the spec of a stack, which is total and does not know the file any more. */
+/** Converts a validated compose file to a complete stack spec that is independent of the file. */
 public final class StackConverter {
     private final Scope scope;
     private final ComposeFile file;
@@ -35,10 +35,10 @@ public final class StackConverter {
     }
 
     /**
-     * What a file became.
+     * The result of a conversion.
      *
      * @param stack empty if there are errors
-     * @param secrets contents of the stack's own secrets, which travel beside the spec
+     * @param secrets the contents of the stack's own secrets, which are sent alongside the spec
      */
     public record Converted(
             Optional<StackSpec> stack, List<FileContent> secrets, List<FileContent> configs, Diagnostics diagnostics) {
@@ -49,11 +49,11 @@ public final class StackConverter {
     }
 
     /**
-     * Converts a file that {@code ComposeLoader.load} found sound.
+     * Converts a file that {@code ComposeLoader.load} has validated.
      *
-     * @param stack the stack's name; with each key it must make a valid name
-     * @param files read again for the contents of secrets and configs
-     * @param reading the file was loaded with; a spec of Docker's may be one that clusters refuse
+     * @param stack the stack name, which must form a valid name with each key
+     * @param files used to read the contents of secrets and configs
+     * @param reading the rules that the file was loaded with; Docker's rules can yield a spec that clusters reject
      */
     public static Converted convert(String stack, ComposeFile file, Files files, Reading reading) {
         return new StackConverter(stack, file, files, reading).convert();
@@ -96,8 +96,8 @@ public final class StackConverter {
         diagnostics.add(Diagnostic.at(
                         name.span(),
                         Code.OTHER_STACK_NAME,
-                        "the file calls itself `" + name.value() + "` and is read as stack `" + scope.stack() + "`")
-                .withLabel("the name on the command line counts"));
+                        "the file is named `" + name.value() + "` but is used for stack `" + scope.stack() + "`")
+                .withLabel("the name on the command line takes precedence"));
     }
 
     private List<ServiceSpec> services(NetworkConverter networks) {
@@ -142,13 +142,13 @@ public final class StackConverter {
             case Files.Content.Failed(var reason) -> {
                 diagnostics.add(Diagnostic.at(
                                 path.span(), Code.UNREADABLE_FILE, "cannot read `" + path.value() + "`: " + reason)
-                        .withLabel("it was there a moment ago"));
+                        .withLabel("the file was readable during validation; try again"));
                 yield Optional.<byte[]>empty();
             }
         });
     }
 
-    /** In the order of their names in the cluster. */
+    /** Returns the non-external objects, sorted by their names in the cluster. */
     private List<FileObject> own(SortedMap<String, FileObject> objects) {
         return objects.values().stream()
                 .filter(object -> !object.external())

@@ -28,14 +28,15 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 
 /**
- * A stack as a compose file: what {@link StackConverter} does, the other way round. Secrets and configs become external
- * ones, for their contents are in the cluster; networks stay the stack's own. What no file can say becomes a warning.
+ * Exports a stack as a compose file; the inverse of {@link StackConverter}. Secrets and configs become external because
+ * their contents are in the cluster, while networks remain part of the stack. Settings that a file cannot express
+ * produce warnings.
  */
 public final class StackExport {
-    /** The newest that Docker knows; every key written here is in it, but for those that are warned of. */
+    /** The latest version that Docker supports. It contains every exported key that does not produce a warning. */
     private static final String VERSION = "3.13";
 
-    /** {@code file}: YAML; {@code warnings}: one line each. */
+    /** The YAML text and the warnings, one line each. */
     public record Exported(String file, List<String> warnings) {
         public Exported {
             warnings = List.copyOf(warnings);
@@ -54,7 +55,7 @@ public final class StackExport {
         this.names = new ShortNames(stack.name());
     }
 
-    /** {@code stack}: with the versions of its contents, which are told along. */
+    /** Exports a stack, including the content versions of its secrets and configs. */
     public static Exported of(StackSpec stack) {
         return new StackExport(stack).export();
     }
@@ -74,7 +75,7 @@ public final class StackExport {
             if (awaited.contains(name)
                     && !service.mode().job()
                     && service.restart().equals(Defaults.RESTART)) {
-                // Left out, the condition of an awaited service would read as on-failure.
+                // If omitted, the condition of an awaited service would default to on-failure.
                 body.withObjectProperty("deploy").putObject("restart_policy").put("condition", "any");
             }
             services.set(name, body);
@@ -101,7 +102,7 @@ public final class StackExport {
         var all = JsonNodeFactory.instance.objectNode();
         stack.networks().forEach(network -> all.set(names.of(network.name()), network(network)));
         stack.externalNetworks().forEach(name -> external(all, name, Optional.empty()));
-        // Those of the engine itself are nobody's, and have to be named all the same.
+        // The engine's predefined networks belong to no stack but must still be declared.
         stack.services().stream()
                 .flatMap(service -> service.networks().stream())
                 .map(NetworkAttachment::network)
@@ -171,7 +172,7 @@ public final class StackExport {
         var body = JsonNodeFactory.instance.objectNode();
         if (!volume.labels().containsKey(Namespace.LABEL)) {
             if (!volume.labels().isEmpty() || volume.driver().isPresent()) {
-                warnings.add("volume " + name + ": its labels and driver are left out, for it is not the stack's own");
+                warnings.add("volume " + name + ": its labels and driver are omitted because it does not belong to the stack");
             }
             return body.put("external", true).put("name", name);
         }
@@ -184,7 +185,7 @@ public final class StackExport {
         return body;
     }
 
-    /** A dollar sign would begin a variable. */
+    /** Doubles dollar signs so that they are not interpolated. */
     private static JsonNode escaped(JsonNode node) {
         return switch (node) {
             case StringNode text -> StringNode.valueOf(text.stringValue().replace("$", "$$"));

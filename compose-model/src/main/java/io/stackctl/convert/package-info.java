@@ -1,6 +1,6 @@
 /**
- * From the model of a compose file to the total spec of a stack: names get their prefix, references their objects, and
- * every default is filled in. The entry point is {@link io.stackctl.convert.StackConverter}.
+ * Converts the compose model to a complete stack spec: prefixes names, resolves references and fills in every default.
+ * The entry point is {@link io.stackctl.convert.StackConverter}.
  */
 @NullMarked
 package io.stackctl.convert;

@@ -7,12 +7,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One mistake, or one thing worth knowing, in the user's files.
+ * An error, warning or note about the user's files.
  *
- * @param message what is wrong, in one lower-case phrase without a full stop; names are in backquotes
- * @param span where; empty only for mistakes that are in no file
- * @param label a few words under the marked text, often the remedy
- * @param related other places that explain the first
+ * @param message the problem, as one lowercase phrase without a period; names are in backquotes
+ * @param span the source position; empty only if the problem is not in a file
+ * @param label a short text under the highlighted source, often the remedy
+ * @param related other positions that explain the problem
  * @param help remedies, one line each
  */
 public record Diagnostic(
@@ -29,9 +29,9 @@ public record Diagnostic(
     }
 
     /**
-     * Another place that explains the first.
+     * A secondary position that explains the problem.
      *
-     * @param note what the place is, as in {@code first defined here}
+     * @param note describes the position, such as {@code first defined here}
      */
     public record Related(Span span, String note) {}
 
@@ -67,7 +67,7 @@ public record Diagnostic(
         return code.severity() == Severity.ERROR;
     }
 
-    /** Of very many, few share text and place. */
+    /** Hashes only the message and position, which rarely coincide. */
     @Override
     public int hashCode() {
         return message.hashCode() * 31 + span.map(Span::hashCode).orElse(0);

@@ -6,11 +6,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Diagnostics for programs: one JSON array, in the order of {@link Diagnostics}. */
+/** Prints diagnostics as a JSON array, in the order of {@link Diagnostics}. */
 public final class DiagnosticJson {
     private DiagnosticJson() {}
 
-    /** The array as text; it ends with a line break. Lines and columns count from 1, the end is exclusive. */
+    /** Returns the array, ending with a line break. Lines and columns are 1-based, and the end is exclusive. */
     public static String print(Diagnostics diagnostics) {
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         diagnostics.all().forEach(diagnostic -> array.add(node(diagnostic)));

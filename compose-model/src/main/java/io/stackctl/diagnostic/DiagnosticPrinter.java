@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The only place that gives diagnostics a look. */
+/** Formats diagnostics for display. */
 public final class DiagnosticPrinter {
-    /** Of more than these a reader sees the end of the list only. */
+    /** The maximum number of diagnostics shown; more would scroll out of view. */
     private static final int MOST_SHOWN = 100;
 
     private final Palette palette;
@@ -19,8 +19,8 @@ public final class DiagnosticPrinter {
     }
 
     /**
-     * Each of them with a blank line after it, and a line that counts them; empty if there are none. Of very many the first
-     * are shown, errors before others, and a line says how many are not.
+     * Formats the diagnostics, each followed by a blank line, and a summary line if there are errors. A long list is
+     * truncated, keeping errors first, with a line that counts the rest.
      */
     public String print(Diagnostics diagnostics) {
         StringBuilder out = new StringBuilder();
@@ -61,7 +61,7 @@ public final class DiagnosticPrinter {
         return number == 0 ? Optional.empty() : Optional.of(number + " more " + noun + (number == 1 ? "" : "s"));
     }
 
-    /** One diagnostic with its place, the marked text and the remedies; ends with a line break. */
+    /** Formats one diagnostic with its position, source excerpt and remedies, ending with a line break. */
     public String print(Diagnostic diagnostic) {
         StringBuilder out = new StringBuilder();
         String title =

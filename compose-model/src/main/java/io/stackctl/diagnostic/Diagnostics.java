@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** All that was found in one run, sorted by place. */
+/** The diagnostics of one run, sorted by position. */
 public record Diagnostics(List<Diagnostic> all) {
     public Diagnostics {
         all = inOrder(all) ? List.copyOf(all) : all.stream().distinct().sorted().toList();
     }
 
-    /** Each before the next, so that no two are the same. */
+    /** Returns whether the list is strictly ascending, and so has no duplicates. */
     private static boolean inOrder(List<Diagnostic> all) {
         for (int i = 1; i < all.size(); i++) {
             if (all.get(i - 1).compareTo(all.get(i)) >= 0) {
@@ -42,7 +42,7 @@ public record Diagnostics(List<Diagnostic> all) {
         return of(Severity.WARNING);
     }
 
-    /** What is worth knowing and no mistake. */
+    /** Returns the informational diagnostics. */
     public List<Diagnostic> notes() {
         return of(Severity.NOTE);
     }
@@ -69,13 +69,13 @@ public record Diagnostics(List<Diagnostic> all) {
     }
 
     /**
-     * Gathers diagnostics while the phases of one run go over the files. A mistake met twice is kept once; an error about
-     * a part of a file in which an earlier phase found one is dropped, because it would follow from that.
+     * Collects diagnostics across the phases of one run. Duplicates are dropped, as is an error about a span that
+     * already contains an error, because it would be a follow-on error.
      */
     public static final class Collector {
         private final Set<Diagnostic> found = new LinkedHashSet<>();
 
-        /** Places of errors: a file may hold very many, and each is asked about the parts it lies in. */
+        /** Error positions, sorted for fast range queries in files with very many errors. */
         private final NavigableSet<Span> errors = new TreeSet<>();
 
         private int suggested;
@@ -90,8 +90,8 @@ public record Diagnostics(List<Diagnostic> all) {
         }
 
         /**
-         * {@code did you mean `x`?} for a word that a file does not define; of very many mistakes only the first are thought
-         * about, for each costs a look at many candidates.
+         * Returns {@code did you mean `x`?} for an undefined name. Suggestions stop at a limit, because each one scans
+         * many candidates.
          */
         public Optional<String> didYouMean(String word, Collection<String> candidates) {
             return suggested++ < Limits.SUGGESTIONS ? Suggestion.didYouMean(word, candidates) : Optional.empty();

@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The entries of {@code docs/diagnostics.md}, which travels with the program: one text for page and command. */
+/** Reads the entries of {@code docs/diagnostics.md}, which is bundled so that the page and the CLI share one text. */
 public final class Explanations {
     private static final String RESOURCE = "/io/stackctl/docs/diagnostics.md";
     private static final String HEADING = "## ";
 
     private Explanations() {}
 
-    /** The entry of a code: what it means, an example, the remedy. */
+    /** Returns the entry for a code: its meaning, an example and the remedy. */
     public static String of(Code code) {
         String text = text();
         int start = text.indexOf("\n" + HEADING + code.slug() + "\n");

@@ -1,14 +1,14 @@
 package io.stackctl.diagnostic;
 
-/** Limits on the help that goes with mistakes. */
+/** Limits on the work spent on suggestions. */
 public final class Limits {
-    /** Words of one run, or of one place of the format, that a known one is looked for. */
+    /** The maximum number of suggestions computed per run or per schema location. */
     public static final int SUGGESTIONS = 1_000;
 
-    /** Letters of a word that a known one is looked for: beyond these a suggestion would cost more than it helps. */
+    /** The maximum length of a word that gets a suggestion. */
     static final int SUGGESTION_LETTERS = 100;
 
-    /** Known words that an unknown one is compared with: a file may have thousands of both. */
+    /** The maximum number of candidates compared with an unknown word; a file may have thousands of both. */
     static final int SUGGESTION_CANDIDATES = 250;
 
     private Limits() {}

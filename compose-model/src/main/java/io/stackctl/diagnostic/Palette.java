@@ -1,6 +1,6 @@
 package io.stackctl.diagnostic;
 
-/** How a terminal shows weight; the words stay the same, so that nothing is lost without colour. */
+/** Terminal colors. The text is the same in every palette, so no information is lost without color. */
 public enum Palette {
     PLAIN,
     ANSI;

@@ -3,11 +3,11 @@ package io.stackctl.diagnostic;
 import io.stackctl.yaml.Span;
 
 /**
- * A line of a source made fit for a terminal: no control characters, and of a very long line only the part around the
- * marked place.
+ * A source line prepared for a terminal: control characters are replaced, and a long line is cropped around the
+ * highlighted position.
  *
- * @param text what is shown
- * @param skipped code points of the line left out before the text
+ * @param text the text to show
+ * @param skipped the number of code points cropped from the start
  */
 record Snippet(String text, int skipped) {
     private static final int WIDEST = 160;
@@ -21,12 +21,12 @@ record Snippet(String text, int skipped) {
         return new Snippet(clean(part).stripTrailing(), from);
     }
 
-    /** Where the column of the line is in the shown text. */
+    /** Returns the offset of a source column in the shown text. */
     int offset(int column) {
         return Math.max(0, Math.min(column - 1 - skipped, WIDEST));
     }
 
-    /** How many code points to mark: one at least, and none beyond the end of the line. */
+    /** Returns the number of code points to highlight: at least one, and not past the end of the line. */
     int width(Span span) {
         int start = offset(span.column());
         int lineEnd = text.codePointCount(0, text.length());

@@ -5,13 +5,13 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** "Did you mean": the known word nearest to one that is unknown. */
+/** Finds the known word closest to an unknown word, for "did you mean" hints. */
 public final class Suggestion {
     private static final int LETTERS_PER_MISTAKE = 3;
 
     private Suggestion() {}
 
-    /** The candidate with the fewest mistakes, if a third of the word or less is wrong. */
+    /** Returns the candidate with the smallest edit distance, if that is at most a third of the word's length. */
     public static Optional<String> nearest(String word, Collection<String> candidates) {
         if (word.length() > Limits.SUGGESTION_LETTERS) {
             return Optional.empty();
@@ -35,7 +35,7 @@ public final class Suggestion {
 
     private record Scored(String word, int distance) {}
 
-    /** Insertions, deletions, replacements and swaps of neighbours that lead from one word to the other. */
+    /** Returns the edit distance, counting insertions, deletions, substitutions and adjacent transpositions. */
     static int distance(String a, String b) {
         int[] beforeLast = new int[b.length() + 1];
         int[] last = new int[b.length() + 1];

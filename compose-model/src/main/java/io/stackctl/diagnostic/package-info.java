@@ -1,7 +1,7 @@
 /**
- * What users read when their files are wrong: located messages with a stable code and a remedy. The entry points are
- * {@link io.stackctl.diagnostic.Diagnostics} for those who find mistakes and
- * {@link io.stackctl.diagnostic.DiagnosticPrinter} for those who show them; depends on {@code io.stackctl.yaml} alone.
+ * Diagnostics for compose files: messages with a source position, a stable code and a remedy. {@link
+ * io.stackctl.diagnostic.Diagnostics} collects them and {@link io.stackctl.diagnostic.DiagnosticPrinter} displays them.
+ * Depends only on {@code io.stackctl.yaml}.
  */
 @NullMarked
 package io.stackctl.diagnostic;

@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a small mapping, in the order of the file. Nearly all mappings are small, and a file may have very many of
- * them: an array takes a third of the room of a hash table, and finding one of a few keys in it takes no longer.
+ * An array-backed map for small mappings, in file order. Nearly all mappings are small and a file may have very many;
+ * an array needs a third of the memory of a hash table and is as fast at this size.
  */
 final class FewEntries extends AbstractMap<String, Yaml.Entry> {
     private static final int MOST = 12;
@@ -26,7 +26,7 @@ final class FewEntries extends AbstractMap<String, Yaml.Entry> {
         this.all = all;
     }
 
-    /** An immutable map with these entries, small or not. */
+    /** Returns an immutable copy of a map of any size. */
     static Map<String, Yaml.Entry> copyOf(Map<String, Yaml.Entry> entries) {
         if (entries instanceof FewEntries few) {
             return few;
@@ -36,7 +36,7 @@ final class FewEntries extends AbstractMap<String, Yaml.Entry> {
                 : Collections.unmodifiableMap(new LinkedHashMap<>(entries));
     }
 
-    /** Of several entries with one name the last counts, in the place of the first. */
+    /** For duplicate names, the last entry wins and takes the position of the first. */
     static Map<String, Yaml.Entry> of(Collection<Yaml.Entry> entries) {
         if (entries.isEmpty()) {
             return NONE;

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 
 /** Prints floating point numbers as Go's {@code %v} does, because labels and variables carry that text. */
 final class GoNumbers {
-    /** From here on Go writes an exponent, however few digits the number has: {@code 1e+06}. */
+    /** The exponent at which Go switches to scientific notation: {@code 1e+06}. */
     private static final int LARGEST_PLAIN_EXPONENT = 6;
 
     private static final int SMALLEST_PLAIN_EXPONENT = -4;

@@ -1,20 +1,20 @@
 package io.stackctl.yaml;
 
-/** Limits on what one text may ask of the reader. */
+/** Resource limits for parsing one YAML file. */
 final class Limits {
     /** Levels of nesting, as go-yaml allows. */
     static final int DEPTH = 10_000;
 
-    /** Code points of one text. Real files stay far below; Docker reads 8 MB scalars. */
+    /** The maximum number of code points per file. It is generous because Docker accepts 8 MB scalars. */
     static final int CODE_POINTS = 64 << 20;
 
-    /** Characters that the parser takes in at once. It copies what it has not used each time, so few takes are cheaper. */
+    /** The parser's buffer size in characters. Each refill copies the unread rest, so fewer refills are cheaper. */
     static final int BUFFER = 4 << 20;
 
-    /** Values and keys of one text, aliases counted once: a tree of so many fits into 512 MB. */
+    /** The maximum number of keys and values per file, counting aliased nodes once. Such a tree fits in 512 MB. */
     static final int NODES = 1_000_000;
 
-    /** Nodes reached through aliases that are always fine. */
+    /** The number of aliased nodes that is always allowed. */
     static final long FREE_ALIASED_NODES = 100;
 
     /** Documents smaller than this may consist of aliases alone. */
@@ -28,8 +28,8 @@ final class Limits {
     private Limits() {}
 
     /**
-     * Whether a document of this many nodes may reach so many of them through aliases. The larger the expanded document,
-     * the smaller the share: go-yaml's rule, so that the same files are refused.
+     * Returns whether a document of this size may have this many aliased nodes. The allowed share shrinks as the
+     * document grows. This is go-yaml's rule, so the same files are rejected.
      */
     static boolean allowsAliases(long aliased, long nodes) {
         return aliased <= FREE_ALIASED_NODES || nodes <= FREE_NODES || (double) aliased / nodes <= share(nodes);

@@ -3,11 +3,11 @@ package io.stackctl.yaml;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Tags that say how a value lies over that of an earlier file. */
+/** Tags that control how a value is merged over the value from an earlier file. */
 public enum MergeTag {
-    /** The earlier value is taken away, and this one too. */
+    /** Removes both the earlier value and this value. */
     RESET("!reset"),
-    /** This value takes the place of the earlier one, instead of being merged with it. */
+    /** Replaces the earlier value instead of merging with it. */
     OVERRIDE("!override");
 
     private final String text;

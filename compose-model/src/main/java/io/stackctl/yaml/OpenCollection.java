@@ -9,11 +9,11 @@ sealed interface OpenCollection permits OpenSequence, OpenMapping {
 
     Optional<String> anchor();
 
-    /** Nodes under and including this one, aliases counted as what they expand to. */
+    /** Returns the number of nodes in this subtree, with aliases expanded. */
     long size();
 
     /**
-     * Takes the next node read.
+     * Adds the next node.
      *
      * @param mergeKey whether the node was written as a plain {@code <<}
      */

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** A mapping being read: keys and values take turns; merged mappings are laid under its own keys at the end. */
+/**
+ * A mapping being read. Keys and values alternate; merge keys are applied at the end and do not override explicit keys.
+ */
 final class OpenMapping implements OpenCollection {
     private static final String MERGE = "<<";
 
@@ -29,7 +31,7 @@ final class OpenMapping implements OpenCollection {
 
         record Merge() implements Pending {}
 
-        /** A key that was refused: its value is read and dropped. */
+        /** A rejected key, whose value is read and discarded. */
         record Refused() implements Pending {}
     }
 
@@ -95,7 +97,7 @@ final class OpenMapping implements OpenCollection {
         if (!(node instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text(var name))) {
             problems.add(new YamlProblem(
                     YamlProblem.Kind.NON_TEXT_KEY,
-                    "a key must be text, not " + node.kind(),
+                    "a key must be a string, not " + node.kind(),
                     node.span(),
                     Optional.empty()));
             return new Pending.Refused();

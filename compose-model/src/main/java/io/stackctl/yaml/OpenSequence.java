@@ -40,13 +40,13 @@ final class OpenSequence implements OpenCollection {
         if (!flow && tabAfterDash(node.span())) {
             problems.add(new YamlProblem(
                     YamlProblem.Kind.SYNTAX,
-                    "a tab cannot stand after `-`; use a blank",
+                    "a tab is not allowed after `-`; use a space",
                     node.span(),
                     Optional.empty()));
         }
     }
 
-    /** YAML 1.2 allows it, go-yaml and so Docker do not: such a file must not work here alone. */
+    /** YAML 1.2 allows this but go-yaml does not. It is rejected so that files stay portable to Docker. */
     private static boolean tabAfterDash(Span item) {
         String line = item.source().line(item.line());
         int end = item.source().index(item.line(), item.column());

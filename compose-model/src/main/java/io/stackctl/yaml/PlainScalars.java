@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a plain scalar means, by the rules of go-yaml v3: neither YAML 1.1 ({@code yes} is text) nor 1.2 ({@code 017}
- * is 15).
+ * Resolves plain scalars by the rules of go-yaml v3, which match neither YAML 1.1 ({@code yes} is a string) nor 1.2
+ * ({@code 017} is 15).
  */
 final class PlainScalars {
     private static final Pattern REAL = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");

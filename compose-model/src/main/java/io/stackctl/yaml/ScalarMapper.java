@@ -9,8 +9,8 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
- * Rebuilds a tree with values replaced by what a function makes of them. Parts in which nothing is to be replaced stay the
- * very same. Works with a stack of its own: trees may be deeper than the thread's stack.
+ * Maps the scalars of a tree, reusing unchanged subtrees. Uses an explicit stack because a deep tree could overflow the
+ * call stack.
  */
 public final class ScalarMapper {
     private final Predicate<Yaml.Scalar> concerned;
@@ -23,16 +23,16 @@ public final class ScalarMapper {
     }
 
     /**
-     * The tree with what the function makes of some values.
+     * Returns the tree with the function applied to selected scalars.
      *
-     * @param concerned whether the function is asked about a value
+     * @param concerned selects the scalars to map
      */
     public static Yaml map(
             Yaml root, Predicate<Yaml.Scalar> concerned, BiFunction<YamlPath, Yaml.Scalar, Yaml> function) {
         return new ScalarMapper(concerned, function).map(root);
     }
 
-    /** A collection whose children are being gone through. */
+    /** A collection being traversed. */
     private static final class Open {
         private final Yaml before;
         private final Iterator<Yaml.Entry> children;
@@ -58,12 +58,12 @@ public final class ScalarMapper {
             return child.value();
         }
 
-        /** The step from this collection to the child that was taken last. */
+        /** Returns the path step to the current child. */
         String step() {
             return before instanceof Yaml.Sequence ? Integer.toString(done.size()) : step;
         }
 
-        @SuppressWarnings("ReferenceEquality") // The very child, or it was replaced.
+        @SuppressWarnings("ReferenceEquality") // An identity check detects whether the child was replaced.
         void put(Yaml child, Yaml replaced) {
             done.add(replaced);
             changed |= child != replaced;
@@ -129,7 +129,7 @@ public final class ScalarMapper {
         switch (node) {
             case Yaml.Mapping mapping -> open.push(new Open(mapping));
             case Yaml.Sequence sequence -> open.push(new Open(sequence));
-            case Yaml.Scalar _ -> {} // scalars are mapped where they are met
+            case Yaml.Scalar _ -> {} // scalars are mapped by the caller
         }
     }
 }

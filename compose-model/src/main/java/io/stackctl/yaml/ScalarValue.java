@@ -2,12 +2,12 @@ package io.stackctl.yaml;
 
 import java.math.BigInteger;
 
-/** What a scalar stands for after resolution. */
+/** The resolved value of a scalar. */
 public sealed interface ScalarValue {
     /** The value as text, as Go prints it: {@code 1.10} is {@code 1.1}, null is {@code <nil>}. */
     String print();
 
-    /** What a plain scalar with this text would be. */
+    /** Resolves text as a plain scalar. */
     static ScalarValue ofPlain(String text) {
         return PlainScalars.resolve(text);
     }
@@ -26,7 +26,7 @@ public sealed interface ScalarValue {
         }
     }
 
-    /** A whole number of at most 64 bits; anything wider is a {@link Real}. */
+    /** An integer of at most 64 bits; a larger value is a {@link Real}. */
     record Int(BigInteger value) implements ScalarValue {
         @Override
         public String print() {
@@ -41,7 +41,7 @@ public sealed interface ScalarValue {
         }
     }
 
-    /** A date or a time, which no text was meant to be; printed as Go prints it. */
+    /** An unquoted date or time, printed in Go's format. */
     record Timestamp(String printed) implements ScalarValue {
         /** As YAML writes it: {@code 2020-01-01T00:00:00Z}. */
         public String yaml() {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
-/** Decides what a scalar is: by its tag, by its quotes, or by what it looks like. */
+/** Resolves a scalar's type from its tag, its quoting or its content. */
 final class Scalars {
     private static final String STANDARD = "tag:yaml.org,2002:";
 
@@ -23,7 +23,7 @@ final class Scalars {
             problems.add(problem(YamlProblem.Kind.NUMBER, "`" + event.getValue() + "` is not a finite number", span));
         }
         if (hasHalfOfPair(event.getValue())) {
-            problems.add(problem(YamlProblem.Kind.SYNTAX, "half of a surrogate pair is no character", span));
+            problems.add(problem(YamlProblem.Kind.SYNTAX, "an unpaired surrogate is not a valid character", span));
         }
         return new Yaml.Scalar(value, span, Optional.empty());
     }
@@ -64,7 +64,7 @@ final class Scalars {
             String text, String tag, Class<? extends ScalarValue> type, Span span, List<YamlProblem> problems) {
         ScalarValue value = PlainScalars.resolve(text);
         if (!type.isInstance(value)) {
-            problems.add(problem(YamlProblem.Kind.TAG, "`" + text + "` is no !!" + tag, span));
+            problems.add(problem(YamlProblem.Kind.TAG, "`" + text + "` is not a valid !!" + tag, span));
         }
         return value;
     }
@@ -81,7 +81,7 @@ final class Scalars {
             byte[] bytes = Base64.getDecoder().decode(text.replaceAll("\\s", ""));
             return new ScalarValue.Text(new String(bytes, StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
-            problems.add(problem(YamlProblem.Kind.TAG, "this is no base64 text", span));
+            problems.add(problem(YamlProblem.Kind.TAG, "the value is not valid base64", span));
             return new ScalarValue.Text(text);
         }
     }

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A text that was read, with the name it is shown under.
+ * A source text and its display name.
  *
- * <p>Two sources are the same only if they are the same object: a file given twice is two sources.
+ * <p>Sources are compared by identity: a file specified twice is two sources.
  */
 public final class Source {
-    /** Code points between two of which the index is kept. */
+    /** The distance in code points between cached indexes. */
     private static final int STEP = 256;
 
     private final int ordinal;
@@ -20,8 +20,8 @@ public final class Source {
     private final List<String> lines;
 
     /**
-     * By the numbers of lines with characters that are two chars long: the index of each so-manieth code point. In all other
-     * lines a column is an index.
+     * For each line that contains surrogate pairs, the char index of every {@code STEP}th code point. In other lines,
+     * columns map directly to indexes.
      */
     private final Map<Integer, int[]> steps = new HashMap<>();
 
@@ -37,10 +37,10 @@ public final class Source {
     }
 
     /**
-     * A source of this text.
+     * Creates a source.
      *
-     * @param ordinal place of this text among those of one run; diagnostics are sorted by it first
-     * @param name what the user called it, as in {@code docker-compose.yml}
+     * @param ordinal the order of this source in the run; the primary sort key for diagnostics
+     * @param name the name that the user specified, such as {@code docker-compose.yml}
      */
     public static Source of(int ordinal, String name, String text) {
         return new Source(ordinal, name, split(text));
@@ -59,7 +59,7 @@ public final class Source {
         return number >= 1 && number <= lines.size() ? lines.get(number - 1) : "";
     }
 
-    /** The index in its line of a column, which counts code points; that of the line's end for columns beyond it. */
+    /** Converts a column in code points to a char index, clamped to the end of the line. */
     public int index(int line, int column) {
         String text = line(line);
         int[] known = steps.get(line);
@@ -78,7 +78,7 @@ public final class Source {
         return lines.size();
     }
 
-    /** The whole text as one span, for mistakes that have no better place. */
+    /** Returns the start of the source, for errors without a more precise position. */
     public Span start() {
         return Span.at(this, 1, 1);
     }

@@ -2,9 +2,7 @@ package io.stackctl.yaml;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A stretch of a source. Lines and columns count from 1, columns in code points; the end is exclusive.
- */
+/** A range in a source. Lines and columns are 1-based, columns count code points, and the end is exclusive. */
 public record Span(Source source, int line, int column, int endLine, int endColumn) implements Comparable<Span> {
     public static Span at(Source source, int line, int column) {
         return new Span(source, line, column, line, column);

@@ -25,12 +25,12 @@ final class Spans {
                 .orElseGet(source::start);
     }
 
-    /** From the start of the one to the start of the other. */
+    /** Returns the span from the start of {@code from} to the start of {@code to}. */
     static Span join(Span from, Span to) {
         return new Span(from.source(), from.line(), from.column(), to.line(), to.column());
     }
 
-    /** The place of the code point with this index. */
+    /** Returns the position of the code point at this index. */
     static Span at(Source source, String text, int index) {
         int end = text.offsetByCodePoints(0, Math.min(index, text.codePointCount(0, text.length())));
         int line = 1;

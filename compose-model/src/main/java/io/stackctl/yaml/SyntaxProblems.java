@@ -5,7 +5,7 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 
-/** The parser's complaints in words of ours. */
+/** Translates parser exceptions into user-facing messages. */
 final class SyntaxProblems {
     private SyntaxProblems() {}
 
@@ -24,7 +24,7 @@ final class SyntaxProblems {
                 YamlProblem.Kind.SYNTAX, message, Spans.at(source, text, e.getPosition()), Optional.empty());
     }
 
-    /** For a file that could not be read: a code fence that was copied along with it is then the cause. */
+    /** Detects a pasted Markdown code fence as the cause of an unparsable file. */
     static Optional<YamlProblem> markdownFence(Source source) {
         for (int number = 1; number <= source.lineCount(); number++) {
             // An indented fence further down is more likely the content of a block scalar.
@@ -44,14 +44,14 @@ final class SyntaxProblems {
         String line = source.line(span.line());
         String rest = line.substring(source.index(span.line(), span.column()));
         if (rest.startsWith("\t")) {
-            return "a tab cannot indent; use blanks";
+            return "tabs cannot be used for indentation; use spaces";
         }
         if (rest.startsWith("@") || rest.startsWith("`") || rest.startsWith("%")) {
             return "a value that starts with `" + rest.charAt(0) + "` must be quoted";
         }
-        String problem = Optional.ofNullable(e.getProblem()).orElse("this is not YAML");
+        String problem = Optional.ofNullable(e.getProblem()).orElse("invalid YAML");
         if (problem.startsWith("mapping values are not allowed")) {
-            return "a second `: ` in one line; quote the value if it holds one";
+            return "unexpected second `: ` on this line; quote the value if it contains `: `";
         }
         return problem.replace("<", "").replace(">", "");
     }

@@ -10,15 +10,15 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Bytes to text: UTF-8 unless a byte order mark, or a first character of which half is zero, says UTF-16; anything
- * undecodable is a problem with its place.
+ * Decodes bytes as UTF-8, or as UTF-16 if there is a byte order mark or exactly one of the first two bytes is zero. An
+ * undecodable byte is reported with its position.
  */
 public final class TextDecoder {
     private TextDecoder() {}
 
     public sealed interface Result {}
 
-    /** The text may hold secrets: the text form shows its name only. */
+    /** The decoded text. It may contain secrets, so {@code toString} shows only the name. */
     public record Decoded(Source source, String text) implements Result {
         @Override
         public String toString() {
@@ -61,7 +61,7 @@ public final class TextDecoder {
     private static Result undecodable(int ordinal, String name, byte[] bytes, int skip, int stop, Charset charset) {
         String readable = new String(Arrays.copyOfRange(bytes, skip, stop), charset);
         Source source = Source.of(ordinal, name, new String(bytes, skip, bytes.length - skip, charset));
-        String message = String.format("byte 0x%02X is not %s text", bytes[stop] & 0xFF, charset.name());
+        String message = String.format("byte 0x%02X is not valid %s", bytes[stop] & 0xFF, charset.name());
         Span place = Spans.at(source, readable, readable.codePointCount(0, readable.length()));
         return new Undecodable(source, new YamlProblem(YamlProblem.Kind.ENCODING, message, place, Optional.empty()));
     }

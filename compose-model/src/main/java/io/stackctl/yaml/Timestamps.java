@@ -33,13 +33,13 @@ final class Timestamps {
         boolean blank = !date && text.indexOf(' ') >= 0;
         Optional<String> zone = date ? Optional.empty() : Optional.ofNullable(matcher.group(8));
         if (!date && blank == zone.isPresent()) {
-            return Optional.empty(); // a zone belongs to the form with T, and only to it
+            return Optional.empty(); // the form with T requires a zone, and the form with a space forbids it
         }
         try {
             return Optional.of(
                     new ScalarValue.Timestamp(print(text, date ? Optional.empty() : Optional.of(matcher), zone)));
         } catch (DateTimeException e) {
-            return Optional.empty(); // the 31st of February is text
+            return Optional.empty(); // an impossible date such as February 31 is a string
         }
     }
 

@@ -13,7 +13,10 @@ import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
-/** Builds the tree from events. Open collections wait on a stack; a finished node is handed to the one below it. */
+/**
+ * Builds the tree from parser events. Open collections are kept on a stack, and each finished node is added to its
+ * parent.
+ */
 final class TreeBuilder {
     private final Source source;
     private final List<YamlProblem> problems;
@@ -32,7 +35,7 @@ final class TreeBuilder {
         this.problems = problems;
     }
 
-    /** The text asks for more than {@link Limits} allow: reading stops. */
+    /** Aborts parsing when the input exceeds {@link Limits}. */
     static final class Refused extends RuntimeException {
         private static final long serialVersionUID = 1;
         private final transient YamlProblem problem;
@@ -54,7 +57,7 @@ final class TreeBuilder {
         return root;
     }
 
-    /** Where values have such a tag. */
+    /** Returns the merge tags by the position of their values. */
     Map<Span, MergeTag> tags() {
         return tags;
     }
@@ -74,7 +77,7 @@ final class TreeBuilder {
         Span span = Spans.of(source, event);
         Anchored target = anchors.get(name);
         if (target == null) {
-            report(YamlProblem.Kind.ALIAS, "no anchor `&" + name + "` stands before this alias", span);
+            report(YamlProblem.Kind.ALIAS, "anchor `&" + name + "` is not defined before this alias", span);
         } else if (target.node().isEmpty()) {
             report(YamlProblem.Kind.ALIAS, "the value of anchor `&" + name + "` contains itself", span);
         } else {

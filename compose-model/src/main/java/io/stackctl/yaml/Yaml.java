@@ -8,21 +8,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node of the tree. Aliases are expanded by sharing the node, so a node may be reached by several roads; its span is
+ * A node of the YAML tree. An alias shares the anchored node, so a node may be reachable by several paths; its span is
  * where it was written.
  *
- * <p>{@code toString} tells kind and place only: values may be secret and trees may be deep.
+ * <p>{@code toString} shows only the kind and position, because values may be secret and trees may be deep.
  */
 public sealed interface Yaml {
     Span span();
 
-    /** What a user calls this kind of node: {@code text}, {@code a list}, ... */
+    /** Describes the node's type for messages, such as {@code a string} or {@code a list}. */
     String kind();
 
     /**
      * A single value.
      *
-     * @param template the text before its variables were replaced, for values that had some
+     * @param template the text before interpolation, if the value contained variables
      */
     record Scalar(ScalarValue value, Span span, Optional<String> template) implements Yaml {
         public static Scalar text(String text, Span span) {
@@ -41,7 +41,7 @@ public sealed interface Yaml {
             return value instanceof ScalarValue.Null;
         }
 
-        /** The same place and template with another value. */
+        /** Returns a copy with a different value. */
         public Scalar with(ScalarValue other) {
             return new Scalar(other, span, template);
         }
@@ -53,7 +53,7 @@ public sealed interface Yaml {
                 case ScalarValue.Bool(var _) -> "a boolean";
                 case ScalarValue.Int(var _), ScalarValue.Real(var _) -> "a number";
                 case ScalarValue.Timestamp(var _) -> "a date";
-                case ScalarValue.Text(var _) -> "text";
+                case ScalarValue.Text(var _) -> "a string";
             };
         }
 
@@ -80,16 +80,16 @@ public sealed interface Yaml {
     }
 
     /**
-     * Values by names.
+     * A mapping with string keys.
      *
-     * @param entries by the names of their keys, in the order of the file
+     * @param entries the entries by key name, in file order
      */
     record Mapping(Map<String, Entry> entries, Span span) implements Yaml {
         public Mapping {
             entries = FewEntries.copyOf(entries);
         }
 
-        /** Of several entries with one name the last counts, in the place of the first. */
+        /** For duplicate names, the last entry wins and takes the position of the first. */
         public static Mapping of(Collection<Entry> entries, Span span) {
             return new Mapping(FewEntries.of(entries), span);
         }
@@ -102,7 +102,7 @@ public sealed interface Yaml {
             return Optional.ofNullable(entries.get(key));
         }
 
-        /** This mapping with the key set to the value; the place of a new key is that of its value. */
+        /** Returns a copy with the key set. A new key gets the source position of its value. */
         public Mapping with(String key, Yaml value) {
             Map<String, Entry> changed = new LinkedHashMap<>(entries);
             Key known = entry(key).map(Entry::key).orElseGet(() -> new Key(key, value.span()));

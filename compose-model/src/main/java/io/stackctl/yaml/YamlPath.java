@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The road from the root to a node: keys, and indexes of lists as decimal text. A path shares its beginning with the path
- * of its parent, so that paths of deep trees cost one object a level.
+ * The path from the root to a node: keys, and list indexes as decimal strings. A path shares its prefix with its
+ * parent, so each level costs one object.
  */
 public final class YamlPath {
     public static final YamlPath ROOT = new YamlPath(Optional.empty(), "", 0);
@@ -58,7 +58,7 @@ public final class YamlPath {
         return List.of(steps);
     }
 
-    /** The node at the end of this road, if it exists. */
+    /** Returns the node at this path, if it exists. */
     public Optional<Yaml> find(Yaml root) {
         Optional<Yaml> node = Optional.of(root);
         for (String step : steps()) {

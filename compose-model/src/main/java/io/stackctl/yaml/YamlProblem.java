@@ -3,9 +3,9 @@ package io.stackctl.yaml;
 import java.util.Optional;
 
 /**
- * Something wrong with the text as YAML.
+ * A problem found while parsing YAML.
  *
- * @param related a second place that explains the first: where a key was defined before
+ * @param related a secondary position, such as the earlier definition of a key
  */
 public record YamlProblem(Kind kind, String message, Span span, Optional<Span> related) {
     public enum Kind {

@@ -21,11 +21,11 @@ import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Reads the first document of a text.
+ * Reads the first document of a YAML file.
  *
- * <p>The tree is built from the parser's events with a stack of our own and not by the library's composer, for three
- * reasons: nesting is limited by {@link Limits} and not by the thread's stack; every mistake is reported, not only the
- * first; and scalars, merge keys and the limit on aliases follow go-yaml v3, which compose files are written for.
+ * <p>The tree is built from parser events with an explicit stack instead of the library's composer, for three reasons:
+ * nesting is bounded by {@link Limits} rather than the call stack; all errors are reported, not only the first; and
+ * scalars, merge keys and the alias limit follow go-yaml v3, which compose files are written for.
  */
 public final class YamlReader {
     private static final int NEWEST_MINOR_VERSION = 2;
@@ -39,11 +39,11 @@ public final class YamlReader {
     }
 
     /**
-     * What a text holds.
+     * A parsed document.
      *
-     * @param root the tree; empty if the text is no YAML at all, or holds no document
-     * @param tags of values that have one, by their places
-     * @param problems all that is wrong with it; with problems the root is the best reading of the rest
+     * @param root the tree; empty if the text cannot be parsed or contains no document
+     * @param tags the merge tags by the position of their values
+     * @param problems all problems found; if there are any, the tree is a best-effort result
      */
     public record Document(Source source, Optional<Yaml> root, Map<Span, MergeTag> tags, List<YamlProblem> problems) {
         public Document {
@@ -53,10 +53,10 @@ public final class YamlReader {
     }
 
     /**
-     * Reads the first document and all that is wrong with it.
+     * Reads the first document and collects its problems.
      *
-     * @param ordinal place of this text among those of one run
-     * @param name what the user called it
+     * @param ordinal the order of this source in the run
+     * @param name the name that the user specified
      * @param bytes UTF-8, or UTF-16 with a byte order mark
      */
     public static Document read(int ordinal, String name, byte[] bytes) {
@@ -127,7 +127,7 @@ public final class YamlReader {
                         Spans.of(source, start))));
     }
 
-    /** Later documents are not read, not even for their mistakes: Docker ignores them too. */
+    /** Later documents are neither read nor validated, because Docker ignores them too. */
     private void warnOfMore(Iterator<Event> events) {
         try {
             if (events.hasNext() && events.next() instanceof DocumentStartEvent start) {
@@ -139,7 +139,7 @@ public final class YamlReader {
         } catch (YamlEngineException e) {
             problems.add(problem(
                     YamlProblem.Kind.EXTRA_DOCUMENT,
-                    "what follows the first YAML document is not read, and is not YAML",
+                    "the text after the first YAML document is not valid YAML and is ignored",
                     source.start()));
         }
     }

@@ -1,6 +1,6 @@
 /**
- * Located YAML: text to an immutable tree in which every key and value knows its place. The entry point is
- * {@link io.stackctl.yaml.YamlReader}; the package depends on nothing of ours.
+ * Parses YAML into an immutable tree in which every key and value has a source position. The entry point is {@link
+ * io.stackctl.yaml.YamlReader}. The package depends on no other package of this module.
  */
 @NullMarked
 package io.stackctl.yaml;

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a container is given of its node, its image among it, as far as it can be honoured.
+ * A container's access to its host, and its image platform and pull policy. Contains only supported values.
  *
- * @param networkMode {@code host} or {@code none}; absent: the service is on networks
- * @param platform that the image runs on, such as {@code linux/arm64}
+ * @param networkMode {@code host} or {@code none}; absent if the service uses networks
+ * @param platform the image platform, such as {@code linux/arm64}
  */
 public record Access(
         List<NodeAccess.Device> devices,

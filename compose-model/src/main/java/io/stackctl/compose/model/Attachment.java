@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** That a service is on a network, named by its key in the file. */
+/** A service's attachment to a network, which is identified by its key in the file. */
 public record Attachment(
         Located<String> network,
         List<String> aliases,

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What runs in a container, and how it is stopped.
+ * The process that a container runs, and how it is stopped.
  *
- * @param environment by name; an absent value takes the variable away
+ * @param environment variables by name; an absent value unsets the variable
  */
 public record Command(
         List<String> entrypoint,
@@ -28,7 +28,7 @@ public record Command(
         groups = List.copyOf(groups);
     }
 
-    /** Values of the environment may be passwords: only the names are shown. */
+    /** Shows only variable names, because values may be secret. */
     @Override
     public String toString() {
         return "Command[" + entrypoint + " " + arguments + ", " + environment.keySet() + "]";

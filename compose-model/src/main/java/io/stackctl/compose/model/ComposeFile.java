@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All files of one command as one.
+ * The merged compose files of one command.
  *
- * @param tree the same as YAML in long forms: what is printed for the user
- * @param name that the file gives the stack; the one on the command line counts
+ * @param tree the same content as normalized YAML, for display
+ * @param name the stack name in the file; a name on the command line takes precedence
  */
 public record ComposeFile(
         Yaml.Mapping tree,

@@ -3,8 +3,8 @@ package io.stackctl.compose.model;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
 
 /**
- * Another service that a service waits for before its first start.
+ * A service that must be ready before the dependent service first starts.
  *
- * @param required whether the other service should be in the file
+ * @param required whether the file is expected to define the service
  */
 public record Dependency(Located<String> service, Condition condition, boolean required) {}

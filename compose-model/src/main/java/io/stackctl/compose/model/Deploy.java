@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** How many tasks of a service run, where, and how they change. */
+/** A service's {@code deploy} section: replicas, placement, resources and update policies. */
 public record Deploy(
         Optional<Located<String>> mode,
         Optional<Located<Long>> replicas,
@@ -28,7 +28,9 @@ public record Deploy(
             Optional<Located<Double>> maxFailureRatio,
             Optional<Located<String>> order) {}
 
-    /** One side of {@code resources}; {@code generic} is of use in reservations only, {@code pids} in limits only. */
+    /**
+     * Resource limits or reservations. {@code generic} applies only to reservations, and {@code pids} only to limits.
+     */
     public record Resources(
             Optional<Located<String>> cpus,
             Optional<Located<Long>> memory,
@@ -48,7 +50,7 @@ public record Deploy(
             Optional<Long> maxAttempts,
             Optional<Located<Duration>> window) {}
 
-    /** {@code maxReplicasPerNode} absent: no limit. */
+    /** Placement rules. An absent {@code maxReplicasPerNode} means no limit. */
     public record Placement(
             List<Located<String>> constraints, List<Located<String>> spread, Optional<Long> maxReplicasPerNode) {
         public Placement {

@@ -7,9 +7,9 @@ import java.util.SortedMap;
 /**
  * A top-level secret or config.
  *
- * @param file absolute path of its content; absent for external ones and for those of a driver
- * @param content in place of a file: the text in the compose file, or that of the variable
- * @param variable that holds the content
+ * @param file the absolute path of the content; absent if the object is external or uses a driver
+ * @param content inline content, or the value of {@code variable}, used instead of a file
+ * @param variable the environment variable that provides the content
  */
 public record FileObject(
         String key,
@@ -23,7 +23,7 @@ public record FileObject(
         SortedMap<String, String> driverOptions,
         SortedMap<String, String> labels,
         Optional<String> templateDriver) {
-    /** The content may be secret. */
+    /** Omits the content, which may be secret. */
     @Override
     public String toString() {
         return key + " at " + span;

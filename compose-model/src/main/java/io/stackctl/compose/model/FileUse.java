@@ -3,7 +3,7 @@ package io.stackctl.compose.model;
 import io.stackctl.yaml.Span;
 import java.util.Optional;
 
-/** That a service finds a secret or a config as a file. */
+/** A service's reference to a secret or config, which is mounted as a file. */
 public record FileUse(
         Span span,
         Located<String> source,

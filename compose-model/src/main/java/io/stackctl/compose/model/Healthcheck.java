@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How a container's health is found out. */
+/** A container's health check. */
 public record Healthcheck(
         Span span,
         List<String> test,

@@ -27,7 +27,7 @@ public record ImageReference(Optional<String> domain, String path, Optional<Stri
     private static final int IDENTIFIER_LENGTH = 64;
     private static final Pattern IDENTIFIER = Pattern.compile("[a-f0-9]{64}");
 
-    /** The reference, or empty if the text is none. */
+    /** Returns the reference, or empty if the text is invalid. */
     public static Optional<ImageReference> parse(String text) {
         if (text.length() == IDENTIFIER_LENGTH && IDENTIFIER.matcher(text).matches()) {
             return Optional.empty();
@@ -48,7 +48,7 @@ public record ImageReference(Optional<String> domain, String path, Optional<Stri
                 domain, path, Optional.ofNullable(matcher.group("tag")), Optional.ofNullable(matcher.group("digest"))));
     }
 
-    /** The name in its shortest form, with a tag unless it has a tag or a digest. */
+    /** Returns the shortest form of the name, adding {@code latest} if it has neither a tag nor a digest. */
     public String withTag() {
         boolean hub = domain.isEmpty() || HUB.contains(domain.get());
         boolean official = hub && path.startsWith(OFFICIAL) && path.indexOf('/', OFFICIAL.length()) < 0;
@@ -59,7 +59,7 @@ public record ImageReference(Optional<String> domain, String path, Optional<Stri
         return shown + shortPath + suffix;
     }
 
-    /** The first part is a host if it looks like one: it has a dot, a port or capitals, or is {@code localhost}. */
+    /** The first component is a registry host if it has a dot, a port or uppercase letters, or is {@code localhost}. */
     private static boolean isDomain(String first) {
         return first.indexOf('.') >= 0
                 || first.indexOf(':') >= 0

@@ -2,5 +2,5 @@ package io.stackctl.compose.model;
 
 import io.stackctl.yaml.Span;
 
-/** A value and the place it was written at. */
+/** A value and its source position. */
 public record Located<T>(T value, Span span) {}

@@ -3,5 +3,5 @@ package io.stackctl.compose.model;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Where a container's output goes. */
+/** A container's logging driver and options. */
 public record Logging(Optional<String> driver, SortedMap<String, String> options) {}

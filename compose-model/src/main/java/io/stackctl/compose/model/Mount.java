@@ -7,7 +7,7 @@ import java.util.SortedMap;
 /**
  * One entry of a service's {@code volumes}.
  *
- * @param options which blocks of options were written; each belongs to one type
+ * @param options the option blocks that were specified; each applies to one mount type
  */
 public record Mount(
         Span span,
@@ -17,7 +17,7 @@ public record Mount(
         boolean readOnly,
         Options options) {
 
-    /** The blocks of options. {@code consistency} is for other systems than Linux, and only passed on to Docker. */
+    /** The option blocks. {@code consistency} does not apply to Linux and is only passed through to Docker. */
     public record Options(
             Optional<String> consistency,
             Optional<BindOptions> bind,
@@ -29,6 +29,8 @@ public record Mount(
     public record VolumeOptions(
             Span span, boolean noCopy, Optional<String> subpath, SortedMap<String, String> labels) {}
 
-    /** {@code size} in bytes; absent: no limit. {@code mode}: permissions of the directory. */
+    /**
+     * Options for tmpfs. {@code size} is in bytes and absent for no limit; {@code mode} is the directory's permissions.
+     */
     public record TmpfsOptions(Span span, Optional<Long> size, Optional<Long> mode) {}
 }

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a container is called and what it can look up.
+ * A container's host name and DNS settings.
  *
- * @param extraHosts {@code name:address}
+ * @param extraHosts entries of the form {@code name:address}
  */
 public record Names(
         Optional<String> hostname,

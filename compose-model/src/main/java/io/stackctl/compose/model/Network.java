@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A top-level network. {@code name}: the exact name it has, or shall have, in the cluster. */
+/** A top-level network. {@code name} is its exact name in the cluster. */
 public record Network(
         String key,
         Span span,
@@ -19,7 +19,7 @@ public record Network(
         List<Pool> pools,
         Optional<String> ipamDriver,
         boolean ipv6) {
-    /** One with IPv4 addresses alone. */
+    /** Creates an IPv4-only network. */
     public Network(
             String key,
             Span span,
@@ -39,7 +39,7 @@ public record Network(
         pools = List.copyOf(pools);
     }
 
-    /** Addresses that the network takes its own from. */
+    /** An address pool of the network. */
     public record Pool(Located<String> subnet, Optional<Located<String>> gateway, Optional<Located<String>> range) {
         public boolean isIpv6() {
             return subnet.value().contains(":");

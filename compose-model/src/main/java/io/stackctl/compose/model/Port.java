@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * One published port.
  *
- * @param park how long connections are held while no task serves
- * @param proxyProtocol the version of the PROXY protocol that tells tasks the client's address
+ * @param park how long connections are held while no task is serving
+ * @param proxyProtocol the PROXY protocol version used to pass the client address to tasks
  */
 public record Port(
         Span span,

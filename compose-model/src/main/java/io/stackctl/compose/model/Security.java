@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What a container may do beyond, or short of, the usual. */
+/** A container's privileges and security settings. */
 public record Security(
         List<String> capAdd,
         List<String> capDrop,

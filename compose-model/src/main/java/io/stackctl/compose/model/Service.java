@@ -8,11 +8,11 @@ import java.util.SortedMap;
 /**
  * One service.
  *
- * @param span of its key
- * @param labels of its containers; those of the service are in {@code deploy}
- * @param tmpfs {@code path} or {@code path:options}
- * @param preDeploy words of {@code x-pre-deploy}
- * @param restart the older form of {@code deploy.restart_policy}, used when that is absent
+ * @param span the position of the service's key
+ * @param labels container labels; service labels are in {@code deploy}
+ * @param tmpfs entries of the form {@code path} or {@code path:options}
+ * @param preDeploy the arguments of {@code x-pre-deploy}
+ * @param restart the legacy restart policy, used when {@code deploy.restart_policy} is absent
  */
 public record Service(
         String name,
@@ -37,7 +37,7 @@ public record Service(
         Pace pace,
         List<String> preDeploy,
         Optional<Schedule> schedule) {
-    /** One that runs always, and that nothing runs before. */
+    /** Creates a service without a schedule or a pre-deploy command. */
     public Service(
             String name,
             Span span,
@@ -85,11 +85,11 @@ public record Service(
     }
 
     /**
-     * Times that only we know, from extension fields of the service.
+     * Durations from the service's stackctl extension fields.
      *
-     * @param drain text of {@code x-drain}
-     * @param progressDeadline text of {@code x-progress-deadline}
-     * @param lease text of {@code x-lease}
+     * @param drain the value of {@code x-drain}
+     * @param progressDeadline the value of {@code x-progress-deadline}
+     * @param lease the value of {@code x-lease}
      */
     public record Pace(
             Optional<Located<String>> drain,

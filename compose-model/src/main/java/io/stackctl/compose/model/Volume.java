@@ -4,7 +4,7 @@ import io.stackctl.yaml.Span;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A top-level volume. {@code name}: the exact name it has, or shall have, on each node. */
+/** A top-level volume. {@code name} is its exact name on each node. */
 public record Volume(
         String key,
         Span span,

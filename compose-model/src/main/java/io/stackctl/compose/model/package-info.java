@@ -1,6 +1,6 @@
 /**
- * What a compose file says, in types: one record for each concept, with the place it was written at. Nothing is filled
- * in here; defaults belong to the conversion. The root is {@link io.stackctl.compose.model.ComposeFile}.
+ * The typed model of a compose file: one record per concept, with source positions. Defaults are not filled in until
+ * conversion. The root is {@link io.stackctl.compose.model.ComposeFile}.
  */
 @NullMarked
 package io.stackctl.compose.model;
