@@ -116,6 +116,7 @@ final class KeyEffects {
         }
     }
 
+    /** The CLI strips " is honoured" from these notes to build its {@code ! now honoured} lines. */
     private void honoured(String service, ValueReader reader, Yaml.Entry entry) {
         String key = entry.key().name();
         if (reading == Reading.PEER) {
@@ -124,7 +125,7 @@ final class KeyEffects {
             warn(entry, Code.IGNORED_KEY, HONOURED.getOrDefault(key, ""));
         } else if (!NEW.contains(key)) {
             diagnostics.add(Diagnostic.at(
-                            entry.key().span(), Code.NOW_HONOURED, "`" + key + "` of service `" + service + "` is applied")
+                            entry.key().span(), Code.NOW_HONOURED, "`" + key + "` of `" + service + "` is honoured")
                     .withLabel("docker stack ignores it"));
         }
     }
@@ -141,7 +142,7 @@ final class KeyEffects {
                     .entry("ipv4_address")
                     .filter(_ -> reading == Reading.OURS)
                     .ifPresent(entry -> diagnostics.add(
-                            Diagnostic.at(entry.key().span(), Code.NOW_HONOURED, "`ipv4_address` is applied")
+                            Diagnostic.at(entry.key().span(), Code.NOW_HONOURED, "`ipv4_address` is honoured")
                                     .withLabel("docker stack ignores it")));
         });
     }

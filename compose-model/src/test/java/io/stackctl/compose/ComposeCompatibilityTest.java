@@ -124,12 +124,12 @@ class ComposeCompatibilityTest {
         assertThat(result.diagnostics().warnings())
                 .extracting(warning -> warning.message().replaceFirst(".*app.env:", ""))
                 .containsExactlyInAnyOrder(
-                        "2: docker compose reads another value for `A`: it ends the value at ` #`",
-                        "3: docker compose reads another value for `B`: it removes the spaces around the value",
-                        "4: docker compose reads another value for `C`: it expands `$`",
-                        "5: docker compose reads another value for `D`: it removes the quotes",
-                        "6: docker compose reads another value for `E`: it ends the name at `:`",
-                        "8: the quotes belong to the value of `G`");
+                        "2: docker compose reads a different value for `A`: it ends the value at ` #`",
+                        "3: docker compose reads a different value for `B`: it removes the spaces around the value",
+                        "4: docker compose reads a different value for `C`: it expands `$`",
+                        "5: docker compose reads a different value for `D`: it removes the quotes",
+                        "6: docker compose reads a different value for `E`: it ends the name at `:`",
+                        "8: the quotes become part of the value of `G`");
         assertThat(read(web("env_file: app.env"), Reading.PEER).warnings()).isEmpty();
         assertThat(read(web("env_file: [{path: app.env, format: raw}]")).warnings())
                 .isEmpty();

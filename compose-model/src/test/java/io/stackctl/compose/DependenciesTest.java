@@ -85,9 +85,9 @@ class DependenciesTest {
 
         assertThat(told)
                 .containsExactly(
-                        "services `a` and `b` wait for each other",
-                        "services `b` and `c` wait for each other",
-                        "services `c` and `a` wait for each other",
+                        "services `a` and `b` depend on each other",
+                        "services `b` and `c` depend on each other",
+                        "services `c` and `a` depend on each other",
                         "service `d` depends on itself");
     }
 

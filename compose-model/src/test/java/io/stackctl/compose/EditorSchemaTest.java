@@ -24,14 +24,17 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * {@code schemas/compose/stack.schema.json}, which editors use for completion: it is the schema that files are checked
- * with, in the newest version, with the notes of the support page. {@code -Dgolden.update=true} writes it anew.
+ * {@code schemas/compose/stack.schema.json}, which editors use for completion, is the latest version of the validation
+ * schema with the notes from the support page as descriptions. {@code -Dgolden.update=true} regenerates it.
  */
 class EditorSchemaTest {
     private static final Path SCHEMAS = Path.of("..", "schemas", "compose");
     private static final Path PUBLISHED = SCHEMAS.resolve("stack.schema.json");
     private static final Path SUPPORT = Path.of("..", "docs", "compose-support.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z.0-9_-]+)` \\| (\\w+) \\| (.*)\\|$");
+
+    /** A Markdown link. Editors cannot resolve relative links, so descriptions keep only the link text. */
+    private static final String LINK = "\\[([^\\]]+)\\]\\([^)]+\\)";
 
     private static final String GOOD = """
             name: shop
@@ -102,7 +105,7 @@ class EditorSchemaTest {
         clean(schema);
         schema.put("$id", "https://stackctl.io/schemas/compose/stack.schema.json");
         schema.put(
-                "title", "Stack of stackctl: compose files of versions 3.0 to 3.13 and of the Compose Specification");
+                "title", "stackctl compose file: versions 3.0 to 3.13 and the Compose Specification");
         Map<String, String> notes = notes();
         describe("file", schema, notes);
         schema.get("$defs").properties().forEach(section -> describe(section.getKey(), section.getValue(), notes));
@@ -118,7 +121,7 @@ class EditorSchemaTest {
         });
     }
 
-    /** Without annotations of ours, and with patterns in place of formats that only we know. */
+    /** Removes custom annotations and replaces custom formats with patterns. */
     private static void clean(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.remove(List.of("since", "typeSince", "$comment"));
@@ -136,7 +139,7 @@ class EditorSchemaTest {
         Map<String, String> notes = new HashMap<>();
         Matcher rows = ROW.matcher(Files.readString(SUPPORT));
         while (rows.find()) {
-            String text = rows.group(3).strip().replace("`", "");
+            String text = rows.group(3).strip().replace("`", "").replaceAll(LINK, "$1");
             notes.put(rows.group(1), rows.group(2) + (text.isEmpty() ? "" : ": " + text));
         }
         return notes;

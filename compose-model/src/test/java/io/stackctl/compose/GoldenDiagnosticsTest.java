@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each {@code case.yaml} beside its {@code case.diagnostics}; {@code -Dgolden.update=true} writes the latter anew. */
+/** Compares each {@code case.yaml} with its {@code case.diagnostics}; {@code -Dgolden.update=true} regenerates them. */
 class GoldenDiagnosticsTest {
     private static final Path FOLDER = Path.of("src", "test", "resources", "diagnostics");
     private static final Environment ENVIRONMENT = Environment.of(Map.of("WORD", "three"));

@@ -129,7 +129,7 @@ class SpecificationKeysTest {
         assertThat(stack.services().getFirst().ports()).isEmpty();
         assertThat(loaded.diagnostics().warnings())
                 .extracting(Diagnostic::message)
-                .containsExactly("`ports` has no effect beside `network_mode`");
+                .containsExactly("`ports` has no effect with `network_mode`");
     }
 
     @Test

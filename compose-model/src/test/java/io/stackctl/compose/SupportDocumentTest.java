@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 class SupportDocumentTest {
     private static final Path DOCUMENT = Path.of("..", "docs", "compose-support.md");
     private static final Pattern ROW =
-            Pattern.compile("^\\| `([a-z]+\\.[a-z0-9_-]+)` \\| (honoured|ignored|refused) \\|", Pattern.MULTILINE);
+            Pattern.compile("^\\| `([a-z]+\\.[a-z0-9_-]+)` \\| (supported|ignored|rejected) \\|", Pattern.MULTILINE);
     private static final Set<String> SECTIONS = Set.of(
             "service",
             "deploy",
@@ -49,10 +49,10 @@ class SupportDocumentTest {
             String key = attribute.substring(attribute.indexOf('.') + 1);
             if (attribute.startsWith("service.")) {
                 String expected = ForbiddenKeys.REMEDIES.containsKey(key)
-                        ? "refused"
+                        ? "rejected"
                         : KeyEffects.IGNORED.containsKey(key) || KeyEffects.DEPRECATED.containsKey(key)
                                 ? "ignored"
-                                : "honoured";
+                                : "supported";
                 assertThat(effect).as(attribute).isEqualTo(expected);
             }
         });
