@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What tools for Docker learn of a daemon's place in its cluster.
+ * Supplies the Docker Engine API with the daemon's cluster membership.
  *
- * @param ready open from the moment that the daemon knows it
- * @param locked who the node is, while nobody has unlocked what it keeps
- * @param problem what keeps it out of its cluster
+ * @param ready released once the daemon has loaded its membership
+ * @param locked the node's identity while the node is locked
+ * @param problem why the node cannot take part in its cluster
  */
 record ApiState(
         CountDownLatch ready,
@@ -36,13 +36,15 @@ record ApiState(
     private static final Logger LOG = LoggerFactory.getLogger(ApiState.class);
     private static final String SOCKET = "docker.sock";
 
-    /** Serves them on a socket in the run directory. A daemon that cannot have it does everything else all the same. */
+    /**
+     * Serves the API on a socket in the run directory. If the socket cannot be opened, the daemon runs without the API.
+     */
     Optional<EngineApi> serve(NodeConfig config, EventLoops loops, LocalServer server) {
         var socket = config.runDirectory().resolve(SOCKET);
         try {
             return Optional.of(EngineApi.start(socket, loops, config.engine(), server.dial(), this));
         } catch (IOException e) {
-            LOG.warn("tools for Docker find no swarm on this machine: {}", e.getMessage());
+            LOG.warn("the Docker Engine API is unavailable on this node: {}", e.getMessage());
             return Optional.empty();
         }
     }

@@ -15,9 +15,11 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The unlock key that a supervisor lays down for the daemon, such as systemd's LoadCredentialEncrypted. */
+/**
+ * Reads the unlock key that a supervisor provides to the daemon, for example with systemd's LoadCredentialEncrypted.
+ */
 final class Credential {
-    /** Bytes of a file with an unlock key. */
+    /** Maximum number of bytes read from an unlock key file. */
     private static final int UNLOCK_KEY_BYTES = 4096;
 
     private static final Logger LOG = LoggerFactory.getLogger(Credential.class);
@@ -26,8 +28,8 @@ final class Credential {
     private Credential() {}
 
     /**
-     * Whether a node's data is locked, and stays so: its key is not here, or not the right one. Only a manager's is; one that
-     * became a worker has nothing any more that is sealed.
+     * Tries to unlock the node's data, and returns true if it stays locked because the key is missing or wrong. Only
+     * managers can be locked: a node that was demoted to worker has no encrypted data left.
      */
     static boolean isMissing(NodeConfig config, DataKeys keys) throws StoreException {
         if (!keys.locked()) {
@@ -45,13 +47,13 @@ final class Credential {
         boolean opened = key.isPresent() && keys.unlock(key.get());
         if (key.isPresent() && !opened) {
             LOG.warn(
-                    "the unlock key in {} is another than this manager was locked with",
+                    "the unlock key in {} does not match the key that this manager was locked with",
                     config.credentials().get());
         }
         return !opened;
     }
 
-    /** Empty when there is none, or none that can be used; the log says why. */
+    /** Returns empty if there is no key file. Also returns empty, and logs the reason, if the file is unusable. */
     static Optional<UnlockKey> unlockKey(Optional<Path> folder) {
         var file = folder.map(path -> path.resolve(NAME)).filter(Files::exists);
         if (file.isEmpty()) {
@@ -61,7 +63,7 @@ final class Credential {
             var text = new String(in.readNBytes(UNLOCK_KEY_BYTES), StandardCharsets.UTF_8);
             var key = UnlockKey.parse(text);
             if (key.isEmpty()) {
-                LOG.warn("{} holds no unlock key; it begins with SWMKEY-1-", file.get());
+                LOG.warn("{} does not contain an unlock key; an unlock key starts with SWMKEY-1-", file.get());
             }
             return key;
         } catch (IOException failure) {

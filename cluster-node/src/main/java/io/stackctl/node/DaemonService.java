@@ -28,9 +28,9 @@ import io.stackctl.wire.proto.UnlockClusterRequest;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What a daemon answers whether or not it belongs to a cluster. */
+/** The gRPC service that a daemon offers whether or not it belongs to a cluster. */
 final class DaemonService extends DaemonGrpc.DaemonImplBase {
-    /** What the service asks of the daemon. */
+    /** The daemon operations that the service delegates to. */
     interface Membership {
         DaemonStatusReply status() throws InterruptedException;
 
@@ -38,7 +38,7 @@ final class DaemonService extends DaemonGrpc.DaemonImplBase {
 
         JoinClusterReply join(JoinClusterRequest request) throws StoreException, StatusException, InterruptedException;
 
-        /** Refuses when this machine has a cluster already. */
+        /** Fails if this node already belongs to a cluster. */
         void checkAlone() throws StatusException, InterruptedException;
 
         RestoreClusterReply restore(Path backup, RestoreOptionsMessage options)
@@ -50,7 +50,10 @@ final class DaemonService extends DaemonGrpc.DaemonImplBase {
 
         MoveNodeReply move(MoveNodeRequest request) throws StoreException, StatusException, InterruptedException;
 
-        /** What could not be had away, and stays or goes later. */
+        /**
+         * Leaves the cluster. Returns warnings about resources that could not be removed, which either remain or are
+         * removed later.
+         */
         List<String> leave(boolean force) throws StoreException, StatusException, InterruptedException;
     }
 

@@ -7,7 +7,7 @@ import io.stackctl.node.net.EventLoops;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a daemon lets others see of itself: metrics where they are asked for, and signs of life for its supervisor. */
+/** Exposes the daemon's health: the metrics endpoint, if configured, and watchdog notifications for the supervisor. */
 final class DaemonSigns implements AutoCloseable {
     private final EventLoops loops;
     private final Measured daemon;
@@ -24,7 +24,11 @@ final class DaemonSigns implements AutoCloseable {
         return new DaemonSigns(loops, daemon, config.metrics().map(address -> MetricsServer.start(address, daemon)));
     }
 
-    /** From now on the daemon is up. {@code environment}: of the process, in which its supervisor says where it listens. */
+    /**
+     * Notifies the supervisor that the daemon is ready.
+     *
+     * @param environment the process environment, which names the supervisor's socket
+     */
     void up(Map<String, String> environment) {
         supervisor = Supervisor.told(environment, loops, daemon::alive);
     }

@@ -1,10 +1,13 @@
 package io.stackctl.node;
 
-/** The end of what could not start. */
+/** Cleans up after a failed start. */
 final class FailedStart {
     private FailedStart() {}
 
-    /** Why it did not start matters more than how its end went. */
+    /**
+     * Runs the cleanup. A cleanup failure is added to {@code cause} as suppressed, so that it does not hide why the
+     * start failed.
+     */
     static void close(Runnable end, Exception cause) {
         try {
             end.run();

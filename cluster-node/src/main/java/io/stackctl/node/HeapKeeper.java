@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the heap near what is alive in it. The JVM's serial collector lets it grow as far as it may before it collects
- * everything, and gives memory back only then. Here that happens when the heap has doubled, so that the pauses, which grow
- * with what is alive, become as much rarer.
+ * Keeps the heap close to the size of the live data. The JVM's serial collector lets the heap grow to its maximum
+ * before a full collection, and only then returns memory to the operating system. This class triggers a full collection
+ * whenever the heap has doubled, so pauses become rarer in proportion as they become longer.
  */
 public final class HeapKeeper {
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final long LITTLE = 48L << 20;
 
     private final Runtime runtime = Runtime.getRuntime();
-    /** The heap's size after the last collection, with the room that it keeps. */
+    /** The heap size after the last collection, including free space. */
     private long settled;
 
     public void start() {
@@ -30,7 +30,7 @@ public final class HeapKeeper {
                 }
             }
         } catch (InterruptedException _) {
-            // The process ends.
+            // The process is exiting.
         }
     }
 }

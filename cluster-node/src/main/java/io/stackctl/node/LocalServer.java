@@ -24,7 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** The daemon's door on its own machine: a unix socket that only root and its group may open. */
+/** The daemon's local gRPC endpoint: a Unix socket that only root and the socket's group can open. */
 final class LocalServer implements AutoCloseable {
     private final Path socket;
     private final EventLoops loops;
@@ -45,7 +45,7 @@ final class LocalServer implements AutoCloseable {
         var lock = SocketLock.take(socket);
         var calls = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            // Of a daemon that was killed: one that lives holds the lock.
+            // An existing socket file was left by a killed daemon: a running daemon would hold the lock.
             Files.deleteIfExists(socket);
             var server = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toString()))
                     .channelType(EpollServerDomainSocketChannel.class)
@@ -72,7 +72,7 @@ final class LocalServer implements AutoCloseable {
         }
     }
 
-    /** A channel to this very server, for the agent of this node. */
+    /** Opens a channel to this server, for the node's own agent. */
     ManagedChannel dial() {
         return NettyChannelBuilder.forAddress(new DomainSocketAddress(socket.toString()))
                 .channelType(EpollDomainSocketChannel.class)

@@ -59,7 +59,7 @@ record LogFile(Path path, long maxBytes) {
                     TimeUnit.NANOSECONDS.sleep(CHECK_INTERVAL.toNanos());
                 }
             } catch (InterruptedException _) {
-                // The daemon stops.
+                // The daemon is stopping.
             }
         });
     }

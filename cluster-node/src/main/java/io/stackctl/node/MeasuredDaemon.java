@@ -14,10 +14,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * What metrics and supervisors learn of a daemon.
+ * Supplies the daemon's state to the metrics endpoint and the supervisor.
  *
- * @param locked whether nobody has unlocked what the node keeps
- * @param problem what keeps it out of its cluster
+ * @param locked whether the node is locked
+ * @param problem why the node cannot take part in its cluster
  */
 record MeasuredDaemon(
         EventLoops loops,
@@ -25,7 +25,7 @@ record MeasuredDaemon(
         BooleanSupplier locked,
         Supplier<Optional<String>> problem)
         implements Measured {
-    /** Long beside the microseconds of a loop that gets on, and short beside the patience of supervisors. */
+    /** Far longer than a responsive event loop needs (microseconds), and shorter than supervisors' timeouts. */
     private static final Duration ANSWER = Duration.ofSeconds(5);
 
     @Override
@@ -41,11 +41,11 @@ record MeasuredDaemon(
     @Override
     public List<String> problems() {
         if (locked.getAsBoolean()) {
-            return List.of("the node is locked: stackctl swarm unlock");
+            return List.of("the node is locked; run stackctl swarm unlock");
         }
         var member = membership.get();
         if (member.isEmpty()) {
-            return List.of(problem.get().orElse("the node is in no swarm"));
+            return List.of(problem.get().orElse("the node is not part of a swarm"));
         }
         var problems = new ArrayList<String>();
         member.get().problem().ifPresent(problems::add);
@@ -54,7 +54,7 @@ record MeasuredDaemon(
             problems.add("the node has no session with a manager");
         }
         if (!node.engine()) {
-            problems.add("the Docker Engine does not answer");
+            problems.add("the Docker Engine is not responding");
         }
         return List.copyOf(problems);
     }

@@ -55,9 +55,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The daemon of one machine: its local door, and its membership in a cluster once it has one. */
+/** The daemon of a node: owns the local socket and, once the node is in a cluster, its membership. */
 public final class NodeDaemon implements DaemonService.Membership, AutoCloseable {
-    /** Threads that serve all sockets of the daemon. */
+    /** Number of event loop threads, shared by all sockets of the daemon. */
     private static final int EVENT_LOOP_THREADS = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeDaemon.class);
@@ -67,20 +67,20 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
     private final FatalExit fatal;
     private final EventLoops loops;
     private final SwitchedServices services = new SwitchedServices();
-    /** Guards joining and leaving: a daemon is in one cluster or in none, never between the two for two callers. */
+    /** Serializes joining and leaving, so that concurrent callers never see a half-completed membership change. */
     private final ReentrantLock joining = new ReentrantLock();
 
     private final LocalServer server;
     private final Optional<EngineApi> api;
     private final DaemonSigns signs;
-    /** Open from the moment that the daemon knows which cluster it belongs to. Until then its door answers nobody. */
+    /** Released once the daemon knows which cluster it belongs to. Requests on the local socket block until then. */
     private final CountDownLatch ready = new CountDownLatch(1);
 
     private final DataKeys keys;
     private final Departures departures;
     private final MembershipChanges changes;
     private volatile Optional<Membership> membership = Optional.empty();
-    /** Who this node is, while nobody has unlocked what it keeps. */
+    /** Present while the node is locked. */
     private volatile Optional<LockedNode> locked = Optional.empty();
 
     private NodeDaemon(NodeConfig config, Function<Owner, ContainerRuntime> engines, FatalExit fatal)
@@ -102,19 +102,23 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
                 new MeasuredDaemon(loops, () -> membership, () -> locked.isPresent(), departures::problem));
     }
 
-    /** Starts the daemon; one that belongs to a cluster takes its place in it again. */
+    /** Starts the daemon. If the node belongs to a cluster, it resumes its membership. */
     public static NodeDaemon start(NodeConfig config, FatalExit fatal) throws StoreException {
         return start(config, owner -> new DockerRuntime(URI.create(config.engine()), owner), fatal);
     }
 
-    /** {@code engines}: makes the way to this machine's engine, for each cluster that it comes to be in. */
+    /**
+     * Starts the daemon with a custom container runtime.
+     *
+     * @param engines creates the connection to this node's Docker Engine, once for each cluster that the node joins
+     */
     public static NodeDaemon start(NodeConfig config, Function<Owner, ContainerRuntime> engines, FatalExit fatal)
             throws StoreException {
         var daemon = new NodeDaemon(config, engines, fatal);
         try {
             var identity = NodeIdentity.read(config.dataDirectory());
             if (daemon.departures.resume()) {
-                LOG.info("this machine is in no cluster");
+                LOG.info("this node is not part of a cluster");
             } else if (identity.isEmpty()) {
                 daemon.services.shut();
             } else if (Credential.isMissing(config, daemon.keys)) {
@@ -138,7 +142,7 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
     private void lock(NodeIdentity identity) throws StoreException {
         locked = Optional.of(LockedNode.of(config, engines, identity));
         services.lock();
-        LOG.warn("this manager is locked, and starts nothing until its unlock key is told: stackctl swarm unlock");
+        LOG.warn("this manager is locked and will not start any tasks; run stackctl swarm unlock and enter the " + "unlock key");
     }
 
     @Override
@@ -156,7 +160,7 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
             }
             var node = locked.get();
             locked = Optional.empty();
-            var _ = takeAgain(node::close, node.identity(), "cannot take this node's place in its swarm again");
+            var _ = takeAgain(node::close, node.identity(), "cannot resume this node's swarm membership");
         } finally {
             joining.unlock();
         }
@@ -186,21 +190,25 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
     private void removed(NodeId node) throws StoreException, InterruptedException {
         var member = membership.filter(now -> now.identity().node().equals(node));
         if (member.isPresent()) {
-            LOG.warn("the managers say that this node was removed from its swarm: it ends what it runs");
+            LOG.warn("the managers report that this node was removed from the swarm; stopping its tasks");
             depart(member.get(), Departure.Reason.REMOVED);
             var _ = departures.resume();
         }
     }
 
-    /** In another role. Its containers run on, as over a restart of the daemon. */
+    /** Reopens the membership in a new role. Containers keep running, as they do across a daemon restart. */
     private void takeAgain(Node.Role role) throws StoreException {
         if (membership.isPresent()) {
-            LOG.info("this node is a {} from now on", role.name().toLowerCase(Locale.ROOT));
+            LOG.info("this node is now a {}", role.name().toLowerCase(Locale.ROOT));
             takeAgain(membership.get()::close, membership.get().identity());
         }
     }
 
-    /** The same place, from what lies on the disk now. {@code close}: ends what there was before. */
+    /**
+     * Reopens the membership from the current data on disk.
+     *
+     * @param close closes the previous membership
+     */
     private Membership takeAgain(Runnable close, NodeIdentity identity) throws StoreException {
         services.startAgain();
         close.run();
@@ -218,11 +226,11 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
             var move = NodeMove.of(request, before);
             move.write(config);
             var next = move.identity();
-            LOG.info("this node listens on {} from now on, and is reached at {}", next.listen(), next.address());
+            LOG.info("this node now listens on {} and advertises {}", next.listen(), next.address());
             if (locked.isPresent()) {
                 locked = locked.map(node -> node.at(next));
             } else {
-                takeAgain(membership.orElseThrow()::close, next, "cannot take this node's place in its swarm again");
+                takeAgain(membership.orElseThrow()::close, next, "cannot resume this node's swarm membership");
             }
             return MoveNodeReply.newBuilder()
                     .setAddress(next.address().toString())
@@ -232,7 +240,11 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
         }
     }
 
-    /** {@code problem}: begins the last words of a daemon that has lost its place on the way. */
+    /**
+     * Reopens the membership, and exits the daemon if that fails.
+     *
+     * @param problem the prefix of the fatal error message
+     */
     private Membership takeAgain(Runnable close, NodeIdentity identity, String problem) throws StoreException {
         try {
             return takeAgain(close, identity);
@@ -293,12 +305,12 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
         }
     }
 
-    /** A node whose certificate has ended gets another, and goes on as over a restart of its daemon. */
+    /** Obtains a new certificate for a node whose certificate has expired, then resumes as after a daemon restart. */
     private JoinClusterReply joinAgain(ClusterJoin join, JoinClusterRequest request, Membership before)
             throws StoreException, StatusException {
         var ended = before.endedCertificate().orElseThrow(DaemonRefusals::alreadyMember);
         var warning = join.again(request, ended, Membership.certificates(config, keys));
-        var taken = takeAgain(before::close, before.identity(), "cannot go on with another certificate");
+        var taken = takeAgain(before::close, before.identity(), "cannot resume with the new certificate");
         return ReturnReplies.joined(taken, warning);
     }
 
@@ -372,7 +384,7 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
         member.leave();
     }
 
-    /** What cannot be read can be thrown away all the same. */
+    /** A locked node cannot read its data, but it can still delete it. */
     private List<String> leaveLocked(boolean force) throws StoreException, StatusException {
         if (!force) {
             throw DaemonRefusals.of(

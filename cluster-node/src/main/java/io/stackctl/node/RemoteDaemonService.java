@@ -6,7 +6,10 @@ import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusReply;
 import io.stackctl.wire.proto.DaemonStatusRequest;
 
-/** What a manager's daemon says of itself to the network. Whatever acts on its machine is for its own socket alone. */
+/**
+ * Serves a manager's daemon status over the network. Operations that change the node are only available on the local
+ * socket.
+ */
 final class RemoteDaemonService extends DaemonGrpc.DaemonImplBase {
     private final DaemonService.Membership membership;
 

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves Docker's tools of other machines for as long as this node is a manager: the port, and the certificate that it shows
- * there, which names the machine as people call it.
+ * Serves the Docker Engine API to remote clients while this node is a manager. Maintains the listening port and its
+ * server certificate, which lists the host's names and addresses.
  */
 final class RemoteTools {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteTools.class);
@@ -49,7 +49,11 @@ final class RemoteTools {
     private Optional<ToolPort> port = Optional.empty();
     private String told = "";
 
-    /** What clients see. {@code root}: to which the certificate leads. */
+    /**
+     * The server certificate presented to clients.
+     *
+     * @param root the root certificate that it chains to
+     */
     private record Shown(ToolGate gate, ToolServer server, String root, Instant renewAt) {}
 
     private RemoteTools(ToolAddress address, Membership member, ControlPlane manager, EngineApi api) {
@@ -59,7 +63,7 @@ final class RemoteTools {
         this.api = api;
     }
 
-    /** Begins, where the daemon was told to, and ends with the manager. */
+    /** Starts serving if the daemon is configured to. Serving stops when the node stops being a manager. */
     static void serve(NodeConfig config, Membership member, Optional<EngineApi> api) {
         if (config.tools().isPresent() && api.isPresent() && member.manager().isPresent()) {
             var tools = new RemoteTools(
@@ -82,11 +86,13 @@ final class RemoteTools {
                 }
             }
         } catch (InterruptedException _) {
-            // The daemon stops, or is a manager no more.
+            // The daemon is stopping, or the node is no longer a manager.
         }
     }
 
-    /** Brings port and certificate up to date; how long until that is to be tried again, zero when it is done. */
+    /**
+     * Brings the port and the certificate up to date. Returns the delay before the next attempt, or zero on success.
+     */
     private Duration serve(ClusterState state) {
         var own = member.credentials();
         if (own.isEmpty() || state.trust().isEmpty()) {
@@ -98,7 +104,7 @@ final class RemoteTools {
             if (port.isEmpty()) {
                 port = Optional.of(api.listen(address.listen(), gate));
                 LOG.info(
-                        "Docker's tools of other machines reach this one at port {}",
+                        "serving the Docker Engine API to remote clients on port {}",
                         port.get().port());
             }
             told = "";
@@ -106,7 +112,7 @@ final class RemoteTools {
         } catch (TrustException | IOException failure) {
             var reason = String.valueOf(failure.getMessage());
             if (!reason.equals(told)) {
-                LOG.warn("Docker's tools of other machines cannot be served: {}; trying again", reason);
+                LOG.warn("cannot serve the Docker Engine API to remote clients: {}; retrying", reason);
                 told = reason;
             }
             return TrustLimits.RENEW_RETRY_FIRST;

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * One daemon for each local socket. The kernel lets go of the lock when the process ends, however it ends. Without it a
- * second daemon would take the socket file of the first, which then runs on where nobody can reach it.
+ * Ensures that only one daemon uses a local socket. The kernel releases the lock however the process exits. Without the
+ * lock, a second daemon would replace the socket file and leave the first daemon running but unreachable.
  */
 final class SocketLock implements AutoCloseable {
     private final FileChannel file;
@@ -21,7 +21,11 @@ final class SocketLock implements AutoCloseable {
         this.file = file;
     }
 
-    /** @throws StoreException when another daemon has the socket, with its process */
+    /**
+     * Acquires the lock.
+     *
+     * @throws StoreException if another daemon holds the lock; the message includes its process ID
+     */
     static SocketLock take(Path socket) throws StoreException {
         var path = socket.resolveSibling(socket.getFileName() + ".lock");
         try {
@@ -30,9 +34,7 @@ final class SocketLock implements AutoCloseable {
                     path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             if (file.tryLock() == null) {
                 file.close();
-                throw new StoreException("another stackctl daemon (process "
-                        + Files.readString(path).strip() + ") serves or is about to serve " + socket
-                        + "; stop it, or choose another --run-dir");
+                throw new StoreException("another stackctl daemon (process " + Files.readString(path).strip() + ") is already using " + socket + "; stop it, or choose a different --run-dir");
             }
             var process = Long.toString(ProcessHandle.current().pid());
             file.truncate(0);
@@ -43,7 +45,7 @@ final class SocketLock implements AutoCloseable {
         }
     }
 
-    /** The file stays: one that another daemon has opened must not go away below it. */
+    /** Releases the lock but keeps the file, because another daemon may already have opened it. */
     @Override
     public void close() {
         try {

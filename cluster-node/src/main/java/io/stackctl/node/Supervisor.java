@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells systemd, where it started the daemon, that the daemon is up and that it gets on. A daemon that says so no longer is started anew;
- * its containers run on.
+ * Sends readiness and watchdog notifications to systemd, if systemd started the daemon. When watchdog notifications
+ * stop, systemd restarts the daemon; containers keep running.
  */
 final class Supervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
@@ -39,10 +39,11 @@ final class Supervisor implements AutoCloseable {
     }
 
     /**
-     * Says that the daemon is up, and from then on that it gets on, as often as the supervisor wants it.
+     * Reports that the daemon is ready, then sends watchdog notifications as often as the supervisor requires. Returns
+     * empty if there is no supervisor.
      *
-     * @param environment of the process, in which the supervisor says where it listens; empty when none does
-     * @param alive whether the daemon gets on
+     * @param environment the process environment, which names the supervisor's socket
+     * @param alive whether the daemon is responsive
      */
     static Optional<Supervisor> told(Map<String, String> environment, EventLoops loops, BooleanSupplier alive) {
         var socket = environment.getOrDefault(SOCKET, "");
@@ -56,7 +57,7 @@ final class Supervisor implements AutoCloseable {
                 .connect(new DomainSocketAddress(path(socket)))
                 .awaitUninterruptibly();
         if (!connected.isSuccess()) {
-            LOG.warn("cannot tell {} that the daemon is up: {}", socket, String.valueOf(connected.cause()));
+            LOG.warn("cannot send the readiness notification to {}: {}", socket, String.valueOf(connected.cause()));
             return Optional.empty();
         }
         var supervisor = new Supervisor(connected.channel(), patience(environment), alive);
@@ -65,12 +66,12 @@ final class Supervisor implements AutoCloseable {
         return Optional.of(supervisor);
     }
 
-    /** The kernel's own names, which are no files, are written with an at sign. */
+    /** A leading at sign denotes a socket in the abstract namespace. */
     private static String path(String socket) {
         return socket.startsWith("@") ? "\0" + socket.substring(1) : socket;
     }
 
-    /** How long the supervisor waits for a sign of life; empty when it wants none of this process. */
+    /** Returns the watchdog timeout, or empty if the watchdog is not enabled for this process. */
     private static Optional<Duration> patience(Map<String, String> environment) {
         var process = environment.getOrDefault(WATCHDOG_PROCESS, "");
         long own = ProcessHandle.current().pid();
@@ -86,12 +87,12 @@ final class Supervisor implements AutoCloseable {
                 if (alive.getAsBoolean()) {
                     var _ = say("WATCHDOG=1");
                 } else {
-                    LOG.error("the threads behind the daemon's sockets hang");
+                    LOG.error("the daemon's event loop threads are not responding");
                 }
                 TimeUnit.NANOSECONDS.sleep(patience.dividedBy(3).toNanos());
             }
         } catch (InterruptedException _) {
-            // The daemon stops.
+            // The daemon is stopping.
         }
     }
 
@@ -99,7 +100,7 @@ final class Supervisor implements AutoCloseable {
         return channel.writeAndFlush(Unpooled.copiedBuffer(word, StandardCharsets.US_ASCII));
     }
 
-    /** Waits a moment for a supervisor that is behind with its reading. */
+    /** Reports that the daemon is stopping, and waits briefly in case the supervisor is slow to read. */
     @Override
     public void close() {
         signs.interrupt();

@@ -65,9 +65,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A manager's half of the daemon: the store, the loop that writes to it, and the services over both. Wires, no logic. */
+/**
+ * The manager part of the daemon: the store, the control loop that writes to it, and the gRPC services on top of both.
+ * Contains only wiring.
+ */
 public final class ControlPlane implements AutoCloseable {
-    /** How long a leader that stops waits until it has written what nodes told it. */
+    /** How long a stopping leader waits for pending node reports to be committed. */
     private static final Duration SETTLE = Duration.ofSeconds(1);
 
     private final Store store;
@@ -89,11 +92,11 @@ public final class ControlPlane implements AutoCloseable {
     private final VoterKeeper voters;
 
     /**
-     * Wires them; nothing runs yet.
+     * Wires the components without starting them.
      *
      * @param peers the other managers
-     * @param own what this manager shows to external CAs; empty while it has no certificate
-     * @param fatal hears of a fault of ours in the loop; the process must end
+     * @param own the credentials that this manager presents to external CAs; empty while it has no certificate
+     * @param fatal called on an internal error in the control loop; must terminate the process
      */
     public ControlPlane(
             Store store,
@@ -162,7 +165,7 @@ public final class ControlPlane implements AutoCloseable {
         return (state, observed, ids) -> Reconciler.tick(state, observed.with(timetable), ids, memo);
     }
 
-    /** Opens the store; leadership follows on its own. */
+    /** Opens the store. Leader election proceeds asynchronously. */
     public void start() throws StoreException {
         loop.start();
         store.start(happened);
@@ -171,7 +174,7 @@ public final class ControlPlane implements AutoCloseable {
         agents.start();
     }
 
-    /** For callers on this machine. */
+    /** Returns the services for the local socket. */
     public List<BindableService> services() {
         return List.of(
                 forwarded(control),
@@ -186,7 +189,7 @@ public final class ControlPlane implements AutoCloseable {
         return () -> ServerInterceptors.intercept(service, forwarding);
     }
 
-    /** For callers from the network. */
+    /** Registers the services for remote callers. */
     public void serve(NodePort port) {
         port.serve(joining, Access.ANYONE);
         port.serve(renewals, Access.MEMBER);
@@ -200,9 +203,9 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /**
-     * A certificate for a node of the state, made here.
+     * Issues a certificate for a node in the cluster state.
      *
-     * @return it and what leads from it to the root, as PEM
+     * @return the certificate and its chain to the root, as PEM
      */
     public String certify(NodeId node, byte[] signingRequest) throws TrustException {
         try {
@@ -212,7 +215,7 @@ public final class ControlPlane implements AutoCloseable {
         }
     }
 
-    /** As above, for the server that Docker's tools reach on this node. */
+    /** Issues a server certificate for this node's remote Docker Engine API endpoint. */
     public String certify(ToolServer server, byte[] signingRequest) throws TrustException {
         try {
             return certificates.server(server, signingRequest);
@@ -222,8 +225,9 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /**
-     * Waits until there is a revision after {@code seen}, or the time is over; the newest state, whichever it was. For
-     * those who need not know at once: while writes come by the hundred a second, they wake nobody here for each of them.
+     * Waits for a revision after {@code seen} or for the timeout, and returns the latest state in either case. Meant
+     * for callers that tolerate a delay: a short pause keeps them from waking for each of hundreds of writes per
+     * second.
      */
     public ClusterState after(Revision seen, Duration limit) throws InterruptedException {
         var _ = publisher.after(seen, limit);
@@ -236,9 +240,9 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /**
-     * The state with all in it that was acknowledged before the call.
+     * Returns a state that includes every write acknowledged before this call.
      *
-     * @throws StatusException no majority of the managers answers
+     * @throws StatusException if a quorum of managers does not respond
      */
     public ClusterState fresh() throws StatusException, InterruptedException {
         if (freshness.asksOthers() && !freshness.await(LeaderLimits.LEADER_WAIT)) {
@@ -268,32 +272,32 @@ public final class ControlPlane implements AutoCloseable {
                 loop.inSafeMode());
     }
 
-    /** Makes a new cluster of this store's empty state, with this node as its first manager. */
+    /** Initializes a new cluster in this empty store, with this node as its first manager. */
     public void found(FoundCluster request, Duration limit) throws StatusException, InterruptedException {
         Replies.await(loop.askOnceLeading(request, limit));
     }
 
-    /** Waits until this manager leads. */
+    /** Waits until this manager is the leader. */
     public boolean awaitLeading(Duration limit) throws InterruptedException {
         return loop.awaitLeading(limit);
     }
 
     /**
-     * Goes on as the only manager of the cluster, with everything that is in this manager's log.
+     * Makes this node the only manager of the cluster, keeping everything in its Raft log.
      *
-     * @return the managers that are no longer in the cluster
-     * @throws StatusException a majority of the managers answers after all, or this one cannot take over; nothing has
-     *     changed
+     * @return the managers that were removed from the cluster
+     * @throws StatusException if a quorum of managers responds after all, or this manager cannot take over; nothing is
+     *     changed in that case
      */
     public List<Node> recover(RequestId id) throws StatusException, InterruptedException {
         new Recovery(peers.quorum(), publisher::state).standAlone();
-        // Its lead among the others may be ending only now.
+        // This manager's leadership of the previous group may only now be ending.
         return Replies.await(loop.askOnceLeading(new StandAlone(id, peers.self().node()), LeaderLimits.FIRST_ELECTION));
     }
 
     @Override
     public void close() {
-        // This machine's own goodbye is for whoever leads next.
+        // Commit this node's own shutdown report, so that the next leader sees it.
         loop.settle(SETTLE);
         voters.close();
         freshness.close();

@@ -1,6 +1,6 @@
 /**
- * Manages: {@link io.stackctl.node.control.loop.ControlLoop} is the only writer of the cluster's state, the services are
- * the doors to it, {@link io.stackctl.node.control.loop.Publisher} tells everybody what was decided.
+ * The control plane. {@link io.stackctl.node.control.loop.ControlLoop} is the only writer of the cluster state, the
+ * gRPC services submit requests to it, and {@link io.stackctl.node.control.loop.Publisher} publishes the results.
  */
 @NullMarked
 package io.stackctl.node.control;

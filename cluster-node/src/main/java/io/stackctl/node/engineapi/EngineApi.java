@@ -18,7 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 
-/** The Docker Engine API of this node. Wires, no logic. */
+/** This node's Docker Engine API. Contains only wiring. */
 public final class EngineApi implements AutoCloseable {
     private final ManagedChannel control;
     private final LocalEngine engine;
@@ -31,10 +31,10 @@ public final class EngineApi implements AutoCloseable {
     }
 
     /**
-     * Listens on the socket.
+     * Starts listening on the socket.
      *
-     * @param engine address of this machine's engine
-     * @param control to this node's own daemon; closed with the API
+     * @param engine the address of this node's Docker Engine
+     * @param control a channel to this node's own daemon; closed with the API
      */
     public static EngineApi start(
             Path socket, EventLoops loops, String engine, ManagedChannel control, DaemonState daemon)
@@ -55,7 +55,7 @@ public final class EngineApi implements AutoCloseable {
         }
     }
 
-    /** Answers the same to clients on other machines. */
+    /** Serves the same API to remote clients. */
     public ToolPort listen(InetSocketAddress address, ToolGate gate) throws IOException {
         return server.listen(address, gate);
     }

@@ -1,6 +1,6 @@
 /**
- * The Docker Engine API on a socket of each node, for tools that know nothing of stackctl: the swarm part is answered from the
- * cluster's state, everything else by the node's own engine.
+ * Serves the Docker Engine API on a socket on each node, for unmodified Docker clients. Swarm endpoints are served from
+ * the cluster state, and all other requests are forwarded to the node's own engine.
  */
 @NullMarked
 package io.stackctl.node.engineapi;

@@ -2,25 +2,25 @@ package io.stackctl.node.limits;
 
 import java.time.Duration;
 
-/** The bounds of what operators' certificates may be, and of what a diagnosis takes. */
+/** Limits for client certificates and for manager diagnostics. */
 public final class ClientLimits {
     private ClientLimits() {}
 
-    /** How long a manager may take to hear of a certificate that another one made for an operator. */
+    /** How long a manager may take to learn of a client certificate that another manager issued. */
     public static final Duration NEWS = Duration.ofSeconds(3);
 
-    /** How long a client's certificate holds at most, */
+    /** Maximum lifetime of a client certificate. */
     public static final Duration LIFE = Duration.ofDays(366);
 
-    /** and at least: below this it would end while it is being carried to where it is used. */
+    /** Minimum lifetime of a client certificate. With less, it could expire before it is installed. */
     public static final Duration LIFE_LEAST = Duration.ofMinutes(5);
 
-    /** Client certificates that hold at a time; the state keeps each. */
+    /** Maximum number of valid client certificates. Each is stored in the cluster state. */
     public static final int CERTIFICATES = 1_000;
 
-    /** How long a manager may take to say that it is there, */
+    /** How long a manager may take to respond to a diagnostic query. */
     public static final Duration DIAGNOSIS_ANSWER = Duration.ofSeconds(2);
 
-    /** and how far the question goes on. */
+    /** Maximum number of hops that a diagnostic query is forwarded. */
     public static final int DIAGNOSIS_DEPTH = 2;
 }

@@ -2,52 +2,58 @@ package io.stackctl.node.limits;
 
 import java.time.Duration;
 
-/** Every bound of backups, restores and recoveries. */
+/** Limits for backup, restore and recovery. */
 public final class DisasterLimits {
     private DisasterLimits() {}
 
-    /** Characters of the passphrase of a backup, at least, */
+    /** Minimum length of a backup passphrase. */
     public static final int PASSPHRASE_LEAST = 12;
 
-    /** and at most. */
+    /** Maximum length of a backup passphrase. */
     public static final int PASSPHRASE_MOST = 1024;
 
-    /** Bytes of the part of a backup that is in clear. */
+    /** Maximum size in bytes of a backup's unencrypted header. */
     public static final int BACKUP_HEADER_BYTES = 4096;
 
-    /** How often a passphrase is hashed to become a key: about half a second of work for each guess. */
+    /** Key derivation iterations for a passphrase: about half a second of work per guess. */
     public static final int BACKUP_KEY_ROUNDS = 600_000;
 
-    /** More rounds than this are not worked off for a file that asks for them. */
+    /** Maximum key derivation iterations that a backup file may specify. */
     public static final int BACKUP_KEY_ROUNDS_MOST = 10_000_000;
 
-    /** Bytes of one piece of a backup on its way to a client. */
+    /** Size in bytes of each chunk when a backup is streamed to a client. */
     public static final int BACKUP_PIECE_BYTES = 256 << 10;
 
-    /** Bytes of a backup that is restored. */
+    /** Maximum size in bytes of a backup to restore. */
     public static final long BACKUP_BYTES = 4L << 30;
 
     /**
-     * Revisions by which a restored cluster is ahead of its backup: more than the cluster can have made since, so that no
-     * node takes what it is told now for something older than it knows.
+     * How far a restore advances the revision. It exceeds what the cluster can have written since the backup, so that
+     * no node rejects the restored state as outdated.
      */
     public static final long RESTORE_REVISIONS = 1_000_000_000L;
 
-    /** For how long a manager that was removed is remembered: for good, but in the order in which they went. */
+    /**
+     * How long a removed manager stays blocked: effectively forever, but finite so that the order of removals is
+     * preserved.
+     */
     public static final Duration MANAGER_SHUT_OUT = Duration.ofDays(36_500);
 
-    /** How long the managers are given to answer their leader, before one that does not counts as gone. */
+    /** How long a manager has to respond to the leader before it counts as unreachable. */
     public static final Duration MANAGER_ANSWER = Duration.ofSeconds(1);
 
-    /** How long a manager that leaves may take to find out who is left. */
+    /** How long a leaving manager may take to list the remaining managers. */
     public static final Duration MANAGERS_LISTED = Duration.ofSeconds(8);
 
-    /** How long a majority of the managers is given to answer before one of them may go on alone, */
+    /** How long a recovery waits for a quorum to respond before it makes this manager the only manager. */
     public static final Duration RECOVER_WATCH = Duration.ofSeconds(5);
 
-    /** and how long each question to them may take. */
+    /** Timeout of each quorum check during that wait. */
     public static final Duration RECOVER_LOOK = Duration.ofSeconds(1);
 
-    /** How long containers have to stop when a locked manager leaves, which cannot read what was wished for each; Docker's usual. */
+    /**
+     * Stop grace period when a locked manager leaves, since it cannot read each container's own setting. This is
+     * Docker's default.
+     */
     public static final Duration LOCKED_LEAVE_GRACE = Duration.ofSeconds(10);
 }

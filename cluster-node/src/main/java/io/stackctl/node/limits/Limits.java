@@ -2,46 +2,46 @@ package io.stackctl.node.limits;
 
 import java.time.Duration;
 
-/** Bounds that several parts of the daemon share; each part has a class of its own for the rest. */
+/** Limits shared by several parts of the daemon. Each part keeps its other limits in its own class. */
 public final class Limits {
     private Limits() {}
 
-    /** How long a part of the daemon is waited for when it closes. */
+    /** How long to wait for a component of the daemon to close. */
     public static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
 
-    /** How long a daemon that announced its stop may be away before its node counts as down. */
+    /** How long a daemon that announced its shutdown may stay away before its node is marked down. */
     public static final Duration GOODBYE_GRACE = Duration.ofSeconds(60);
 
-    /** Pause before the second try of a call to the engine; it doubles with each further one. */
+    /** Delay before the second attempt of an engine call. It doubles with each further attempt. */
     public static final Duration ENGINE_RETRY_FIRST = Duration.ofMillis(200);
 
-    /** The longest pause between two tries. */
+    /** Maximum delay between attempts of an engine call. */
     public static final Duration ENGINE_RETRY_LONGEST = Duration.ofSeconds(5);
 
-    /** How often an agent says that it is there. */
+    /** The agent's heartbeat interval. */
     public static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
-    /** A peer that takes nothing for this long has lost its stream. */
+    /** How long a receiver may stop reading before its stream is abandoned. */
     public static final Duration SEND_WAIT = Duration.ofSeconds(30);
 
-    /** Silence after which a client is asked whether it is still there; its locks end when it does not answer */
+    /** Idle time after which a client is sent a keepalive ping. */
     public static final Duration CLIENT_SILENCE = Duration.ofSeconds(20);
 
-    /** within this time. */
+    /** How long a client has to respond to a keepalive ping before it is disconnected and loses its locks. */
     public static final Duration CLIENT_ANSWER = Duration.ofSeconds(20);
 
-    /** Bytes of one message; a deploy with many large configs is the largest there is. */
+    /** Maximum message size in bytes. The largest message is a deploy with many large configs. */
     public static final int MESSAGE_BYTES = 64 << 20;
 
-    /** Heartbeats in the time after which a silent node is down; but one a second at least. */
+    /** Number of heartbeats within the node-down timeout. At least one is sent per second regardless. */
     public static final int HEARTBEATS_OF_DOWN_TIME = 5;
 
-    /** Silence after which a session counts as lost, in heartbeats. */
+    /** Number of missed heartbeats after which a session counts as lost. */
     public static final int HEARTBEATS_MISSED = 3;
 
     /**
-     * An agent that hears nothing from its manager for this long looks for another: three heartbeats, so that it has found
-     * the next leader before that one calls its node down.
+     * Silence after which an agent looks for another manager. At three heartbeats, it finds the next leader before that
+     * leader marks its node down.
      */
     public static final Duration MANAGER_SILENCE = Duration.ofSeconds(3);
 }

@@ -2,42 +2,51 @@ package io.stackctl.node.limits;
 
 import java.time.Duration;
 
-/** How much of the containers' logs is on its way at a time, and how long it is waited for. */
+/** Buffer limits and timeouts for streaming container logs. */
 public final class LogLimits {
-    /** Bytes of a container's output that engines send in one piece; most cut at 16 KiB, and put a time stamp before it. */
+    /**
+     * Maximum size in bytes of one log frame from the engine. Most engines split output at 16 KiB and prepend a
+     * timestamp.
+     */
     public static final int FRAME_BYTES = 1 << 20;
 
-    /** Bytes of a container's line; what is longer comes as several lines. */
+    /** Maximum line length in bytes. Longer lines are split. */
     public static final int LINE_BYTES = 1 << 20;
 
-    /** Bytes that a log request's unfinished lines may hold; with many tasks lines are cut earlier, */
+    /** Maximum bytes buffered in the incomplete lines of one log request. With many tasks, lines are split earlier. */
     public static final int BYTES_OF_REQUEST = 16 << 20;
 
-    /** but never below this. Also what counts as one line where lines wait; a longer one counts as several. */
+    /**
+     * Lines are never split below this length. Also the unit for counting queued lines: a longer line counts as
+     * several.
+     */
     public static final int LINE_BYTES_AT_LEAST = 32 << 10;
 
-    /** Log requests that a node serves at one time. */
+    /** Maximum concurrent log requests on a node. */
     public static final int REQUESTS = 64;
 
-    /** Lines of a log request that wait to be sent; the containers' logs are read no faster. */
+    /** Maximum queued lines per log request. Container logs are read no faster than the queue drains. */
     public static final int LINES_WAITING = 256;
 
-    /** Lines of one task that wait at least, however many tasks are asked for. */
+    /** Minimum queue capacity per task, however many tasks are requested. */
     public static final int LINES_OF_TASK = 16;
 
-    /** How long a line that is followed waits for earlier ones of other tasks and nodes. */
+    /** When following, how long a line waits for earlier lines from other tasks and nodes. */
     public static final Duration ORDER = Duration.ofMillis(200);
 
-    /** How often a node is asked for the rest of its lines when the way to it breaks. */
+    /** How often the remaining lines are requested from a node after the connection to it is lost. */
     public static final int TRIES = 3;
 
-    /** How long logs wait for a node that is up and has no session: longer than it takes to find a new leader. */
+    /**
+     * How long a log request waits for a node that is up but has no session. Longer than a node needs to find a new
+     * leader.
+     */
     public static final Duration NODE_WAIT = Duration.ofSeconds(8);
 
-    /** Lines in one message. */
+    /** Maximum lines in one message. */
     public static final int LINES_OF_CHUNK = 128;
 
-    /** How often a log request looks whether all its containers have ended. */
+    /** How often a log request checks whether all its containers have exited. */
     public static final Duration POLL = Duration.ofMillis(200);
 
     private LogLimits() {}

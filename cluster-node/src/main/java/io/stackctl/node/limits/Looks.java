@@ -2,37 +2,39 @@ package io.stackctl.node.limits;
 
 import java.time.Duration;
 
-/** How often a daemon looks for what nobody tells it, and how late it may see what comes by the hundred. */
+/** Poll intervals of the daemon, and the delays that batch frequent changes. */
 public final class Looks {
     private Looks() {}
 
-    /** Between two looks at who votes, when nothing else gave a reason. */
+    /** How often the voters are checked when the state has not changed. */
     public static final Duration VOTER = Duration.ofSeconds(1);
 
-    /** Between two questions of a manager to a majority that nobody asked for: so it knows how old its state is. */
+    /**
+     * How often a manager checks its state with a quorum in the background, so that it knows how stale the state is.
+     */
     public static final Duration FRESH = Duration.ofSeconds(5);
 
-    /** As long is a client held that waits for a newer revision, when there is none. */
+    /** Timeout of a client's long poll for a newer revision. */
     public static final Duration NEWS = Duration.ofSeconds(15);
 
-    /** Between two looks for a leader. */
+    /** Poll interval while waiting for a leader. */
     public static final Duration LEADER = Duration.ofMillis(20);
 
-    /** Between two looks whether another manager leads. */
+    /** Poll interval while waiting for another manager to become the leader. */
     public static final Duration RAFT = Duration.ofMillis(10);
 
-    /** So much later than possible do voters, connections and locks follow the state. */
+    /** Delay with which voters, connections and locks follow state changes. */
     public static final Duration CALM = Duration.ofMillis(25);
 
-    /** As long does a node's session rest after a revision that brought the node nothing. */
+    /** How long a node's session pauses after a revision with no changes for the node. */
     public static final Duration IDLE = Duration.ofMillis(10);
 
-    /** At most so much earlier does a node hear of its new task than those that will pass clients on to it. */
+    /** Maximum head start that the node of a new task gets over the nodes that will route traffic to it. */
     public static final Duration HEAD_START = Duration.ofMillis(100);
 
-    /** Between two looks whether a kernel has WireGuard by now. */
+    /** How often to check whether the kernel has gained WireGuard support. */
     public static final Duration WIREGUARD = Duration.ofMinutes(1);
 
-    /** Between two looks whether the kernel still has what leads containers to other nodes. */
+    /** How often to check that the kernel still has the tunnels to other nodes. */
     public static final Duration TUNNELS = Duration.ofSeconds(15);
 }

@@ -2,31 +2,33 @@ package io.stackctl.node.limits;
 
 import java.time.Duration;
 
-/** Bounds on what nodes say of themselves, and on what follows from their silence. */
+/** Limits on node descriptions, and timeouts for silent nodes. */
 public final class NodeLimits {
     private NodeLimits() {}
 
-    /** Bytes in which a node describes itself; the labels of its engine are most of them. */
+    /** Maximum size in bytes of a node description, most of which is engine labels. */
     public static final int DESCRIPTION_BYTES = 32 << 10;
 
-    /** Characters of a machine's name. */
+    /** Maximum length of a host name. */
     public static final int HOSTNAME_LENGTH = 255;
 
-    /** Nodes whose state one turn changes: with the longest descriptions they still fit into one transaction. */
+    /**
+     * Maximum nodes whose state changes in one turn, so that even the largest descriptions fit into one transaction.
+     */
     public static final int CHANGED_PER_TURN = 200;
 
     /**
-     * What a new leader grants nodes at least, however soon a silent node counts as down: they have to notice that the one
-     * before is silent ({@link Limits#MANAGER_SILENCE}), and to find this one.
+     * Minimum time that a new leader gives nodes to connect, however short the node-down timeout is. They must notice
+     * that the previous leader is silent ({@link Limits#MANAGER_SILENCE}) and then find the new leader.
      */
     public static final Duration FIND_LEADER = Duration.ofSeconds(5);
 
     /**
-     * What it grants those whose daemon runs: after an outage of all managers, or a restore, they look for one in turns that
-     * have become long.
+     * Time that a new leader gives nodes whose daemon is running. After an outage of all managers or a restore, their
+     * reconnect backoff has grown long.
      */
     public static final Duration MEET_LEADER = Duration.ofSeconds(15);
 
-    /** Nodes of a cluster; one more is refused. */
+    /** Maximum number of nodes in a cluster. */
     public static final int NODES = 10_000;
 }

@@ -2,16 +2,19 @@ package io.stackctl.node.limits;
 
 import java.time.Duration;
 
-/** Every bound of the snapshots that managers write, and send each other. */
+/** Timeouts for writing and transferring Raft snapshots. */
 public final class SnapshotLimits {
     private SnapshotLimits() {}
 
     /** How long a manager may take to write a whole snapshot. */
     public static final Duration WRITE = Duration.ofMinutes(5);
 
-    /** How long one may take to fetch it from another, on a slow link: a dead one is noticed by its silence. */
+    /**
+     * How long a manager may take to fetch a snapshot over a slow link. A dead link is detected earlier, by its
+     * silence.
+     */
     public static final Duration FETCH = Duration.ofDays(1);
 
-    /** How long each piece of it may take: 17 kB/s are enough. */
+    /** Timeout for each chunk of a snapshot. A rate of 17 kB/s is sufficient. */
     public static final Duration PIECE = Duration.ofMinutes(1);
 }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/** How often something took how long, since the process started. Safe for all threads. */
+/** A thread-safe histogram of durations since the process started. */
 public final class Durations {
-    /** Upper bounds in seconds; a disk that is healthy and one that is not are a factor of ten apart. */
+    /** Bucket upper bounds in seconds. Healthy and unhealthy disks differ by a factor of ten. */
     private static final List<Double> BOUNDS = List.of(
             0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, Double.POSITIVE_INFINITY);
 
@@ -16,14 +16,14 @@ public final class Durations {
     private final LongAdder nanoseconds = new LongAdder();
 
     /**
-     * What was counted until now.
+     * A snapshot of the histogram.
      *
-     * @param bounds upper ones, in seconds; the last has no end
-     * @param counts how often it took longer than the bound before and no longer than this one
+     * @param bounds the upper bounds in seconds; the last is infinite
+     * @param counts for each bucket, the number of durations above the previous bound and up to this bound
      */
     public record Counted(List<Double> bounds, List<Long> counts, double seconds) {}
 
-    /** {@code begun}: by {@link System#nanoTime}. */
+    /** Records the time elapsed since {@code begun}, a {@link System#nanoTime} value. */
     public void since(long begun) {
         add(System.nanoTime() - begun);
     }

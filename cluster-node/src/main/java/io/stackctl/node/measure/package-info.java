@@ -1,4 +1,4 @@
-/** Numbers that parts of the daemon keep of their own work, for whoever asks. */
+/** Instruments that parts of the daemon use to measure their own work. */
 @NullMarked
 package io.stackctl.node.measure;
 

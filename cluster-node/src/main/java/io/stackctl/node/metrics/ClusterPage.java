@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The cluster in numbers. Labels are names of what is there now: what is removed leaves none behind. */
+/** Cluster-wide metrics. Labels name only existing objects, so a removed object leaves no series behind. */
 final class ClusterPage {
     private final ClusterState state;
 
@@ -27,12 +27,12 @@ final class ClusterPage {
     }
 
     private void add(Page page) {
-        page.gauges("nodes", "Nodes of the cluster.", nodes())
+        page.gauges("nodes", "Number of nodes, by role, state and availability.", nodes())
                 .gauges(
                         "stacks",
                         "Stacks.",
                         Map.of(Labels.EMPTY, state.stacks().values().count()))
-                .gauges("tasks", "Tasks that are wanted, by their state.", tasks());
+                .gauges("tasks", "Number of desired tasks, by current state.", tasks());
         var wanted = new HashMap<Labels, Long>();
         var running = new HashMap<Labels, Long>();
         var serving = new HashMap<Labels, Long>();
@@ -55,11 +55,11 @@ final class ClusterPage {
                             .count());
             rollout(service.progress()).ifPresent(word -> rollouts.put(labels.add("state", word), 1L));
         });
-        page.gauges("service_tasks_wanted", "Tasks that a service should have now.", wanted)
-                .gauges("service_tasks_running", "Tasks of a service that run on nodes that are up.", running)
+        page.gauges("service_tasks_wanted", "Desired number of tasks of a service.", wanted)
+                .gauges("service_tasks_running", "Number of a service's tasks that are running on nodes that are up.", running)
                 .gauges(
                         "service_tasks_serving",
-                        "Tasks of a service to which its names, addresses and ports lead.",
+                        "Number of a service's tasks that receive traffic through DNS, virtual IPs and published ports.",
                         serving)
                 .gauges(
                         "service_rollout",

@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a manager measures.
+ * A snapshot of a manager's metrics.
  *
- * @param events how many there were, by what happened
- * @param leading whether this manager leads; {@code led}: whether it knows one that does
- * @param voters the managers that vote
- * @param waiting messages that the control loop has not taken yet
- * @param turns how long the control loop took for each of its turns
- * @param writes how long the log took for each transaction, until a majority had it on disk
+ * @param events event counts, by type and action
+ * @param leading whether this manager is the leader
+ * @param led whether this manager knows of a leader
+ * @param voters the number of voting managers
+ * @param waiting the number of messages queued for the control loop
+ * @param turns the duration of each control loop turn
+ * @param writes the time until a quorum had each transaction on disk
  * @param bugs how many internal errors this manager has contained
  */
 public record ManagerMeasures(
@@ -36,6 +37,6 @@ public record ManagerMeasures(
         bugs = Map.copyOf(bugs);
     }
 
-    /** Such as {@code task}, {@code failed}. */
+    /** An event type and action, such as {@code task} and {@code failed}. */
     public record Happening(String type, String action) {}
 }

@@ -3,30 +3,30 @@ package io.stackctl.node.metrics;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.HashMap;
 
-/** What a manager tells of its part in the cluster, and the leader of the cluster itself. */
+/** A manager's metrics. The leader also reports the cluster-wide metrics. */
 final class ManagerPage {
     private ManagerPage() {}
 
     static void add(ManagerMeasures manager, Page page) {
-        page.flag("manager_leading", "Whether this manager leads.", manager.leading())
-                .flag("manager_has_leader", "Whether this manager knows one that leads.", manager.led())
-                .gauge("manager_voters", "Managers that vote.", manager.voters())
-                .gauge("state_revision", "The revision of the cluster that this manager has.", (double)
+        page.flag("manager_leading", "Whether this manager is the leader.", manager.leading())
+                .flag("manager_has_leader", "Whether this manager knows of a leader.", manager.led())
+                .gauge("manager_voters", "Number of voting managers.", manager.voters())
+                .gauge("state_revision", "Revision of the cluster state on this manager.", (double)
                         manager.state().revision().value())
-                .gauge("control_queue", "Messages that the control loop has not taken yet.", manager.waiting())
-                .durations("control_turn_seconds", "Time for one turn of the control loop.", manager.turns())
+                .gauge("control_queue", "Number of messages queued for the control loop.", manager.waiting())
+                .durations("control_turn_seconds", "Duration of one turn of the control loop.", manager.turns())
                 .durations(
                         "log_write_seconds",
-                        "Time until a majority of the managers has a change on disk.",
+                        "Time until a quorum of managers has written a change to disk.",
                         manager.writes());
         addContainment(manager, page);
-        // Each manager knows the same cluster: told by one, it can be summed up over all of them.
+        // Only the leader reports cluster-wide metrics, so that summing over all managers gives the right result.
         if (manager.leading()) {
             var events = new HashMap<Labels, Long>();
             manager.events()
                     .forEach((what, count) ->
                             events.put(Labels.of("type", what.type(), "action", what.action()), count));
-            page.counters("events", "What happened in the cluster, as `stackctl events` tells it.", events);
+            page.counters("events", "Number of cluster events, as shown by `stackctl events`.", events);
             ClusterPage.add(manager.state(), page);
         }
     }
@@ -41,9 +41,9 @@ final class ManagerPage {
         page.gauges("quarantined", "1 for each stack or standalone service that is quarantined.", quarantined)
                 .gauge(
                         "quarantines",
-                        "Stacks and standalone services that are quarantined.",
+                        "Number of quarantined stacks and standalone services.",
                         manager.quarantines().size())
-                .counters("internal_errors", "Bugs in stackctl that this manager has contained.", bugs)
+                .counters("internal_errors", "Number of bugs in stackctl that this manager has contained.", bugs)
                 .flag("manager_safe_mode", "Whether this manager runs in safe mode.", manager.safeMode());
     }
 }

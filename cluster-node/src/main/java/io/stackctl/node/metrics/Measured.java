@@ -3,17 +3,17 @@ package io.stackctl.node.metrics;
 import java.util.List;
 import java.util.Optional;
 
-/** What a daemon measures of itself. */
+/** The source of a daemon's metrics and health. */
 public interface Measured {
-    /** Empty while the daemon is in no swarm, or locked. */
+    /** Returns empty while the node is locked or not part of a swarm. */
     Optional<NodeMeasures> node();
 
-    /** Empty on a worker. */
+    /** Returns empty on a worker. */
     Optional<ManagerMeasures> manager();
 
-    /** What keeps the daemon from its work, in sentences; empty when nothing does. */
+    /** Returns the reasons why the daemon is not ready, or an empty list if it is ready. */
     List<String> problems();
 
-    /** Whether its threads get on. */
+    /** Whether the daemon's threads are responsive. */
     boolean alive();
 }

@@ -3,12 +3,12 @@ package io.stackctl.node.metrics;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Where metrics are served: on this machine alone, unless an address is named. */
+/** The listen address for metrics. Defaults to loopback if no host is given. */
 public record MetricsAddress(String host, int port) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final Pattern TEXT = Pattern.compile("(?:(\\[[0-9A-Fa-f:.%]+]|[^:\\[\\]]*):)?(\\d{1,5})");
 
-    /** Of {@code HOST:PORT}, {@code :PORT} or {@code PORT}; an IPv6 address stands in brackets. */
+    /** Parses {@code HOST:PORT}, {@code :PORT} or {@code PORT}. An IPv6 address must be in brackets. */
     public static Optional<MetricsAddress> parse(String text) {
         var found = TEXT.matcher(text);
         if (!found.matches()) {

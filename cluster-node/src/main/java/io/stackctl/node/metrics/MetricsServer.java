@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves {@code /metrics}, {@code /healthz} and {@code /readyz}. An address that cannot be had, such as that of an interface that is not
- * up yet, keeps the daemon from nothing else: it is tried again until it can be had.
+ * Serves {@code /metrics}, {@code /healthz} and {@code /readyz}. If the address cannot be bound, for example because
+ * its interface is not up yet, the daemon runs normally and binding is retried until it succeeds.
  */
 public final class MetricsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsServer.class);
@@ -29,8 +29,7 @@ public final class MetricsServer implements AutoCloseable {
     private static final int BACKLOG = 16;
 
     static {
-        // A client that says nothing, or reads nothing, holds a connection no longer than this; and there are not many
-        // of them.
+        // Limit the number of connections, and how long a stalled client can hold one.
         setUnlessSet("sun.net.httpserver.maxReqTime", "10");
         setUnlessSet("sun.net.httpserver.maxRspTime", "30");
         setUnlessSet("jdk.httpserver.maxConnections", "64");
@@ -81,7 +80,7 @@ public final class MetricsServer implements AutoCloseable {
                 TimeUnit.NANOSECONDS.sleep(TRY_AGAIN.toNanos());
             }
         } catch (InterruptedException _) {
-            // The daemon stops.
+            // The daemon is stopping.
         }
     }
 
@@ -93,7 +92,7 @@ public final class MetricsServer implements AutoCloseable {
         var created = HttpServer.create(socket, BACKLOG);
         created.setExecutor(calls);
         created.createContext("/metrics", new MetricsHandler(registry));
-        created.createContext("/healthz", call -> answer(call, daemon.alive() ? List.of() : List.of("it hangs")));
+        created.createContext("/healthz", call -> answer(call, daemon.alive() ? List.of() : List.of("the daemon is not responding")));
         created.createContext("/readyz", call -> answer(call, daemon.problems()));
         synchronized (this) {
             if (closed) {
@@ -103,7 +102,7 @@ public final class MetricsServer implements AutoCloseable {
             server = Optional.of(created);
         }
         created.start();
-        LOG.info("serves metrics on http://{}/metrics", address);
+        LOG.info("serving metrics on http://{}/metrics", address);
     }
 
     private MetricSnapshots collect() {
@@ -113,7 +112,7 @@ public final class MetricsServer implements AutoCloseable {
         return page.snapshots();
     }
 
-    /** 200 when all is well, else 503 with a line for each problem. */
+    /** Responds with 200 if there are no problems, and otherwise with 503 and one line per problem. */
     private static void answer(HttpExchange call, List<String> problems) throws IOException {
         var text = problems.isEmpty() ? "ok\n" : String.join("\n", problems) + "\n";
         var body = text.getBytes(StandardCharsets.UTF_8);

@@ -3,23 +3,24 @@ package io.stackctl.node.metrics;
 import io.stackctl.node.measure.Durations;
 
 /**
- * What any node measures.
+ * A snapshot of a node's metrics.
  *
- * @param connected to a manager
- * @param revision that its names and ports follow
- * @param follows how long it took to follow a new one
- * @param engine whether this machine's engine answers
- * @param tasks that it runs or is to run
+ * @param connected whether the node has a session with a manager
+ * @param revision the revision applied to DNS and load balancing
+ * @param follows the time taken to apply each new revision
+ * @param engine whether the node's Docker Engine is responding
+ * @param tasks the number of tasks running on or assigned to the node
  */
 public record NodeMeasures(
         boolean connected, long revision, Durations.Counted follows, boolean engine, int tasks, Traffic traffic) {
     /**
-     * What goes through the daemon itself. Connections that the kernel leads are not among it.
+     * Traffic that passes through the daemon itself. Connections routed by the kernel are not included.
      *
-     * @param answered questions for names of the cluster
-     * @param passedOn questions for other names
-     * @param ports that are published and served here
-     * @param connections through the proxy now; {@code buffered}: bytes that they hold
+     * @param answered DNS queries for cluster names
+     * @param passedOn DNS queries forwarded upstream
+     * @param ports published ports served on this node
+     * @param connections open proxy connections
+     * @param buffered bytes buffered by those connections
      */
     public record Traffic(long answered, long passedOn, int ports, long connections, long buffered) {}
 }

@@ -3,29 +3,29 @@ package io.stackctl.node.metrics;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.Map;
 
-/** What each node tells of itself. */
+/** The metrics that every node reports. */
 final class NodePage {
     private NodePage() {}
 
     static void add(NodeMeasures node, Page page) {
         var traffic = node.traffic();
         page.flag("node_connected", "Whether the node has a session with a manager.", node.connected())
-                .gauge("node_revision", "The revision of the cluster that names and ports follow.", (double)
+                .gauge("node_revision", "Cluster revision that this node has applied to DNS and load balancing.", (double)
                         node.revision())
-                .durations("node_follow_seconds", "Time to bring names and ports to a new revision.", node.follows())
-                .flag("engine_up", "Whether the Docker Engine of the machine answers.", node.engine())
-                .gauge("node_tasks", "Tasks that the node runs or is to run.", node.tasks())
+                .durations("node_follow_seconds", "Time to apply a new revision to DNS and load balancing.", node.follows())
+                .flag("engine_up", "Whether the node's Docker Engine is responding.", node.engine())
+                .gauge("node_tasks", "Number of tasks running on or assigned to the node.", node.tasks())
                 .counters(
                         "dns_questions",
-                        "Questions of containers: for names of the cluster, or passed on to the machine's name servers.",
+                        "Number of DNS queries from containers, answered for cluster names or forwarded to the host's " + "name servers.",
                         Map.of(
                                 Labels.of("answer", "cluster"), traffic.answered(),
                                 Labels.of("answer", "upstream"), traffic.passedOn()))
-                .gauge("published_ports", "Published ports that the node serves.", traffic.ports())
+                .gauge("published_ports", "Number of published ports that the node serves.", traffic.ports())
                 .gauge(
                         "proxy_connections",
-                        "Connections through the daemon's proxy; those that the kernel leads are not counted.",
+                        "Number of open connections through the daemon's proxy, excluding connections routed by the kernel.",
                         (double) traffic.connections())
-                .gauge("proxy_buffered_bytes", "Bytes that these connections hold.", (double) traffic.buffered());
+                .gauge("proxy_buffered_bytes", "Bytes buffered by connections through the daemon's proxy.", (double) traffic.buffered());
     }
 }

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The metrics of one answer, each with its help text. Values under labels come as a map. */
+/** Collects the metrics of one scrape, each with its help text. Labeled values are passed as a map. */
 final class Page {
     private static final String PREFIX = "stackctl_";
 
@@ -39,7 +39,11 @@ final class Page {
         return this;
     }
 
-    /** {@code name}: without the ending {@code _total}, which it gets. */
+    /**
+     * Adds a counter.
+     *
+     * @param name the name without the {@code _total} suffix, which is appended automatically
+     */
     Page counters(String name, String help, Map<Labels, Long> values) {
         var counter = CounterSnapshot.builder().name(PREFIX + name).help(help);
         values.forEach((labels, value) -> counter.dataPoint(

@@ -1,6 +1,6 @@
 /**
- * Metrics for Prometheus, and health for supervisors. {@link io.stackctl.node.metrics.MetricsServer} serves them; what is in them is read
- * from the state and from what parts of the daemon count when somebody asks.
+ * Prometheus metrics and health endpoints, served by {@link io.stackctl.node.metrics.MetricsServer}. Values are read
+ * from the cluster state and the daemon's counters at scrape time.
  */
 @NullMarked
 package io.stackctl.node.metrics;

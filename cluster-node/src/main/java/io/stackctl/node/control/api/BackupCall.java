@@ -21,8 +21,8 @@ import java.io.OutputStream;
 import java.time.Instant;
 
 /**
- * A backup on its way to a client, at the client's pace. It is of one revision, however long it takes: the state is
- * immutable, and writes go on beside it.
+ * Streams a backup to a client, as fast as the client reads it. The backup captures a single revision however long it
+ * takes, because the state is immutable. Writes continue in the meantime.
  */
 final class BackupCall implements Runnable {
     private final Outbox<BackupPart> outbox;
@@ -38,10 +38,10 @@ final class BackupCall implements Runnable {
     }
 
     /**
-     * Called in the call's own method; the backup is made on a thread of its own. Refused where there is no cluster to back up, or the
-     * passphrase is none.
+     * Starts the backup on its own thread. Must be called from the RPC method. Fails if there is no cluster or the
+     * passphrase is invalid.
      *
-     * @param asked the manager that the client spoke to
+     * @param asked the manager that the client connected to
      */
     static void start(ClusterState state, NodeId asked, String passphrase, StreamObserver<BackupPart> observer) {
         try {
@@ -74,7 +74,7 @@ final class BackupCall implements Runnable {
     private void send(BackupPart part) throws IOException {
         try {
             if (!outbox.send(part, Limits.SEND_WAIT)) {
-                throw new IOException("the client takes the backup no more");
+                throw new IOException("the client stopped reading the backup");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -82,7 +82,7 @@ final class BackupCall implements Runnable {
         }
     }
 
-    /** What is written here is sent. */
+    /** Sends each write to the client as a backup part. */
     private final class Pieces extends OutputStream {
         @Override
         public void write(int one) throws IOException {

@@ -7,7 +7,7 @@ import io.stackctl.node.store.Passphrase;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.proto.BackupLabelMessage;
 
-/** What backups say and take over the protocol. */
+/** Converts backup labels and passphrases to and from protocol messages. */
 public final class BackupMessages {
     private BackupMessages() {}
 
@@ -27,9 +27,9 @@ public final class BackupMessages {
     }
 
     /**
-     * What the user gave, if it will do.
+     * Validates the user's passphrase.
      *
-     * @throws StatusException it is too short, or too long
+     * @throws StatusException if it is too short or too long
      */
     public static Passphrase passphrase(String text) throws StatusException {
         try {

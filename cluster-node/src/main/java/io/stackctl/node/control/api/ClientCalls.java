@@ -22,9 +22,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/** What operators ask about the certificates of their tools. */
+/** Handles requests to issue, list and revoke client certificates. */
 final class ClientCalls {
-    /** Also fit for a shell and a file. */
+    /** Valid names are also safe in shell commands and file names. */
     private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.@+-]{0,63}";
 
     private final Publisher publisher;
@@ -44,19 +44,25 @@ final class ClientCalls {
         while (true) {
             var made = made(Certificates.trust(publisher.state()), message.getRequestId(), message);
             try {
-                // It is good for nothing before this is done, so one that is made in vain harms nobody.
+                // The certificate grants no access until this request commits, so a discarded certificate is harmless.
                 Replies.await(loop.ask(new ClientRequests.Admit(new RequestId(message.getRequestId()), made.client())));
                 return reply(made);
             } catch (StatusException refused) {
                 if (ClientRequests.outlives(made.client(), Certificates.trust(publisher.state()))) {
                     throw refused;
                 }
-                // The root changes since it was made: it would end with the old one, within seconds.
+                // A root rotation began after the certificate was issued. It would become invalid with the old root
+                // within seconds, so issue a new one.
             }
         }
     }
 
-    /** By the authority of that trust; nobody lets it in yet. {@code request}: the id of the one that asks for it. */
+    /**
+     * Issues a certificate from the CA of {@code trust}. The certificate grants no access until it is added to the
+     * cluster state.
+     *
+     * @param request the ID of the request for the certificate
+     */
     Certificates.Made made(Trust trust, String request, IssueClientCertificateRequest message) throws StatusException {
         var life = Duration.ofSeconds(message.getLifeSeconds());
         check(message.getName(), life);
@@ -80,8 +86,7 @@ final class ClientCalls {
                     "client name \"" + name + "\" is invalid, names are validated against regexp \"^" + NAME + "$\"");
         }
         if (life.compareTo(ClientLimits.LIFE_LEAST) < 0 || life.compareTo(ClientLimits.LIFE) > 0) {
-            throw invalid("a client certificate holds for " + ClientLimits.LIFE_LEAST.toMinutes()
-                    + " minutes at least and " + ClientLimits.LIFE.toDays() + " days at most");
+            throw invalid("the lifetime of a client certificate must be between " + ClientLimits.LIFE_LEAST.toMinutes() + " minutes and " + ClientLimits.LIFE.toDays() + " days");
         }
     }
 

@@ -46,7 +46,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** What clients ask about nodes and about the cluster itself. */
+/** Handles client requests about nodes and the cluster itself. */
 final class ClusterCalls {
     private final NodeId self;
     private final Publisher publisher;
@@ -94,7 +94,7 @@ final class ClusterCalls {
         return reply.build();
     }
 
-    /** Who takes part, looked for until they are enough without the node. */
+    /** Returns the reachable managers. For a demotion, polls until they form a quorum without the demoted node. */
     private SortedSet<NodeId> answering(UpdateNodeRequest message) throws InterruptedException {
         var state = publisher.state();
         var node = Lookup.nodes(state, message.getNode()).only();
@@ -123,7 +123,7 @@ final class ClusterCalls {
                 : Optional.empty();
         var id = new RequestId(message.getRequestId());
         var before = publisher.state();
-        // Whoever asks again has not heard the key: the answer that had it was lost.
+        // A retry means that the response with the key was lost, so send the key again.
         boolean tellsKey = UnlockKeys.of(before).isEmpty()
                 || (message.getAutolock() && before.requests().get(id).isPresent());
         var revision = Replies.await(loop.ask(new ClusterRequests.Update(
@@ -152,13 +152,17 @@ final class ClusterCalls {
         var range = Subnet.parse(text);
         if (range.isEmpty() && !text.isEmpty()) {
             throw Status.INVALID_ARGUMENT
-                    .withDescription("invalid range " + text + ": give it as 198.19.0.0/16")
+                    .withDescription("invalid range " + text + ": use CIDR notation, such as 198.19.0.0/16")
                     .asException();
         }
         return range;
     }
 
-    /** {@code root}: for which they sign. */
+    /**
+     * Validates the external CAs and returns their URLs.
+     *
+     * @param root the root certificate that they sign for
+     */
     private static List<String> urls(List<ExternalAuthorityMessage> externals, String root) throws StatusException {
         try {
             for (var external : externals) {
@@ -191,7 +195,8 @@ final class ClusterCalls {
         var done = publisher.state().requests().get(id);
         if (done.isPresent()) {
             var now = Certificates.trust(publisher.state());
-            // Whoever asks again has not heard its certificate: another one for the same client is as good.
+            // A retry means that the client never received its certificate. A new certificate for the same client is
+            // equivalent.
             return rotating(done.get().revision(), now, client(now, message));
         }
         var before = Certificates.trust(publisher.state());
@@ -214,7 +219,7 @@ final class ClusterCalls {
         }
     }
 
-    /** A certificate of the root that comes, for who has one of the root that goes. */
+    /** Issues a certificate under the new root for a caller whose certificate was issued under the old root. */
     private Optional<Certificates.Made> client(Trust begun, RotateRootRequest message) throws StatusException {
         return message.hasClient()
                 ? Optional.of(clients.made(begun, message.getRequestId(), message.getClient()))

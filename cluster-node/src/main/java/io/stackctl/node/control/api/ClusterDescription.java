@@ -13,14 +13,14 @@ import io.stackctl.view.PoolUse;
 import io.stackctl.wire.proto.ClusterMessage;
 import java.util.Locale;
 
-/** The cluster as a whole, as clients read it. */
+/** Builds the cluster description that clients receive. */
 public final class ClusterDescription {
-    /** Nodes that a change of the root waits for, by name in what is told of it. */
+    /** Maximum number of nodes named in the list of nodes that a root rotation is waiting for. */
     private static final int ROTATION_NAMES = 20;
 
     private ClusterDescription() {}
 
-    /** Refused before the cluster is founded. */
+    /** Describes the cluster. Fails if the cluster has not been initialized. */
     public static ClusterMessage of(ClusterState state) throws StatusException {
         var trust = Certificates.trust(state);
         var settings = state.settings();

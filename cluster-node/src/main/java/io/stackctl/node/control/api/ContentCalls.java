@@ -18,7 +18,7 @@ import io.stackctl.wire.proto.RemoveContentsReply;
 import io.stackctl.wire.proto.RemoveContentsRequest;
 import java.util.Optional;
 
-/** What clients want done to secrets and configs. */
+/** Handles client requests that change secrets and configs. */
 final class ContentCalls {
     private final Publisher publisher;
     private final ControlLoop loop;

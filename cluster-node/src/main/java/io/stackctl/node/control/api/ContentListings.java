@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Secrets and configs as clients list them; what a secret holds is never among it. */
+/** Builds listings of secrets and configs. A listing never includes the value of a secret. */
 final class ContentListings {
     private ContentListings() {}
 
@@ -53,7 +53,7 @@ final class ContentListings {
         return reply.build();
     }
 
-    /** The id of the newest content of that name; empty when there is none. */
+    /** Returns the ID of the newest secret or config with that name, or an empty string if there is none. */
     static String idOf(ClusterState state, ObjectKind kind, String name) {
         return kind == ObjectKind.SECRET
                 ? Lookup.secret(state, name).map(secret -> secret.id().value()).orElse("")

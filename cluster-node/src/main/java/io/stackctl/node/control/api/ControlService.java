@@ -86,10 +86,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** The door for clients. Each call decodes, asks the loop or reads the published state, and encodes; no more. */
+/**
+ * The gRPC endpoint for clients. Each method only decodes the request, submits it to the control loop or reads the
+ * published state, and encodes the response.
+ */
 public final class ControlService extends ControlGrpc.ControlImplBase {
-    /** Who deploys call by call, for those who wait. */
-    private static final String TOOL = "a tool for Docker";
+    /** The lock holder shown to waiting clients when a Docker client deploys a stack one API call at a time. */
+    private static final String TOOL = "a Docker client";
 
     private final NodeId self;
     private final Publisher publisher;
@@ -183,7 +186,10 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         });
     }
 
-    /** A retry of what was done already passes, whoever holds the lock now: it gets its first answer. */
+    /**
+     * A retry of a completed request bypasses the lock, regardless of the current holder, and gets the original
+     * response.
+     */
     private StackLocks.Writing write(String requestId, List<String> stacks, String token, String who, String what)
             throws StatusException {
         if (publisher.state().requests().contains(new RequestId(requestId))) {
@@ -192,7 +198,10 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         return locks.write(new TreeSet<>(stacks), token, who.isEmpty() ? "a client" : who, what);
     }
 
-    /** On a thread of its own, like all calls that go on: before this method returns, gRPC does not say that the client is gone. */
+    /**
+     * Runs on its own thread, like all streaming calls: gRPC does not report a client disconnect until this method has
+     * returned.
+     */
     @Override
     public void lockStacks(LockStacksRequest message, StreamObserver<LockStacksReply> observer) {
         try {

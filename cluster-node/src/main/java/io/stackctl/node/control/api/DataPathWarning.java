@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells whoever deploys a stack of nodes whose containers cannot reach those of other nodes, where that may concern the stack.
+ * Builds the deploy warning about nodes whose containers cannot reach containers on other nodes, if the stack may be
+ * affected.
  */
 final class DataPathWarning {
     private final ClusterState state;
@@ -21,7 +22,9 @@ final class DataPathWarning {
         this.state = state;
     }
 
-    /** Empty where all that share a network of the stack end up on one node, as they do in a cluster of one. */
+    /**
+     * Returns empty if all tasks that share a network of the stack run on the same node, as in a single-node cluster.
+     */
     static Optional<String> warning(ClusterState state, String stack) {
         if (state.nodes().size() < 2 || apart(state).isEmpty()) {
             return Optional.empty();
@@ -50,12 +53,7 @@ final class DataPathWarning {
 
     private static String text(String network, List<String> nodes) {
         boolean one = nodes.size() == 1;
-        return "containers on " + (one ? "node " : "nodes ") + String.join(", ", nodes)
-                + " cannot reach those of other nodes, and tasks on network " + network + " may run there: "
-                + (one ? "its daemon is" : "their daemons are")
-                + " of an older version, the machine lacks one of the packages iproute2 and nftables or VXLAN in its kernel,"
-                + " or others know it by a name or an IPv6 address (swarm join --data-path-addr gives an IPv4 address). Placement constraints keep"
-                + " services together, such as node.hostname == NAME";
+        return "containers on " + (one ? "node " : "nodes ") + String.join(", ", nodes) + " cannot reach containers on other nodes, and tasks on network " + network + " may be scheduled there. Possible causes: " + (one ? "the node runs" : "the nodes run") + " an older daemon; the host lacks iproute2, nftables or kernel VXLAN support; or the " + "advertised address is a host name or an IPv6 address (set an IPv4 address with swarm join " + "--data-path-addr). To keep services on one node, use a placement constraint such as " + "node.hostname == NAME";
     }
 
     private boolean mayBeSplit(String network) {

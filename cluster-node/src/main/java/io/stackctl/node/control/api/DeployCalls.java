@@ -12,7 +12,7 @@ import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.PlanMessage;
 import java.util.List;
 
-/** What clients ask with the spec of a whole stack. */
+/** Handles deploy and plan requests, which carry the spec of a whole stack. */
 final class DeployCalls {
     private final Publisher publisher;
     private final ControlLoop loop;

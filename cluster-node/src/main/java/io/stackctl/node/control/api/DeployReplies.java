@@ -13,11 +13,15 @@ import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.PlanMessage;
 
-/** What a deploy, a rollback or a plan came to, as clients read it. */
+/** Builds the responses to deploy, rollback and plan requests. */
 final class DeployReplies {
     private DeployReplies() {}
 
-    /** {@code after}: the cluster, with the deploy or a later one. */
+    /**
+     * Builds the response to a deploy, with warnings.
+     *
+     * @param after a cluster state that includes the deploy
+     */
     static DeployReply reply(
             StackRequests.Deployed deployed, String stack, UncheckedImages unchecked, ClusterState after) {
         var reply =
@@ -37,7 +41,10 @@ final class DeployReplies {
         return reply.build();
     }
 
-    /** What the deploy would do to the cluster as it is now. Older tools refuse a plan with warnings. */
+    /**
+     * Plans the deploy against the current state. Warnings are included only on request, because older CLIs reject a
+     * plan that has them.
+     */
     static PlanMessage preview(DeployRequest message, ClusterState now, ImageDigests digests)
             throws StatusException, DecodeException {
         var read = DeployRequests.read(message, now, digests);
@@ -47,7 +54,12 @@ final class DeployReplies {
                 : PlanCodec.toMessage(accepted(plan));
     }
 
-    /** {@code unchecked}: what is not known. {@code now}: the cluster for which the plan was made. */
+    /**
+     * Builds the plan message, with warnings.
+     *
+     * @param unchecked the images that could not be checked
+     * @param now the cluster state that the plan was computed from
+     */
     private static PlanMessage planWithWarnings(Planned planned, UncheckedImages unchecked, ClusterState now)
             throws StatusException {
         var plan = accepted(planned);

@@ -27,7 +27,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Turns a client's deploy into a request: contents are sealed and named by version here, and go no further in clear. */
+/**
+ * Converts a deploy message into a control loop request. Secrets and configs are versioned here, and secrets are
+ * encrypted so that their plaintext goes no further.
+ */
 final class DeployRequests {
     private final ContentVault vault;
     private final RequestLogins logins;
@@ -38,7 +41,11 @@ final class DeployRequests {
         this.logins = logins;
     }
 
-    /** {@code unchecked}: for the user to know, whatever becomes of the request. */
+    /**
+     * A decoded deploy.
+     *
+     * @param unchecked the images that could not be checked, reported to the user whatever the outcome of the request
+     */
     record Read(StackRequests.Deploy request, UncheckedImages unchecked) {}
 
     static Read read(DeployRequest message, ClusterState state, ImageDigests digests) throws DecodeException {
@@ -52,7 +59,7 @@ final class DeployRequests {
 
     private static DeployOptions options(DeployRequest message) throws DecodeException {
         if (message.getCanary() < 0 || (message.getCanaryPercent() && message.getCanary() > 100)) {
-            throw new DecodeException("a canary is one task or more, or 1% to 100%");
+            throw new DecodeException("the canary size must be at least 1 task, or a percentage from 1% to 100%");
         }
         return new DeployOptions(
                 message.getPrune(),

@@ -28,9 +28,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** What this manager sees of the other managers. They are asked all at once, so the slowest tells how long it takes. */
+/**
+ * Reports this manager's view of the other managers. They are queried in parallel, so the slowest determines the
+ * duration.
+ */
 public final class Diagnosis {
-    /** With what netty begins the kernel's words. */
+    /** The prefix that Netty adds to the kernel's error message. */
     private static final Pattern NATIVE = Pattern.compile("^.* failed with error\\(-?\\d+\\): ");
 
     private final NodeId self;
@@ -39,7 +42,11 @@ public final class Diagnosis {
     private final Supplier<List<NodeClockMessage>> clocks;
     private final InstantSource clock;
 
-    /** {@code clocks}: of nodes, as their sessions began here. */
+    /**
+     * Creates the diagnosis.
+     *
+     * @param clocks the node clocks, as measured when their sessions with this manager began
+     */
     public Diagnosis(
             Peers peers, Supplier<ClusterState> state, Supplier<List<NodeClockMessage>> clocks, InstantSource clock) {
         this.peers = peers;
@@ -78,11 +85,14 @@ public final class Diagnosis {
             }
             return answers;
         } catch (ExecutionException bug) {
-            throw new IllegalStateException("a question that fails is an answer too", bug);
+            throw new IllegalStateException("unexpected exception while querying another manager", bug);
         }
     }
 
-    /** The others: by the state, and by the log's own list, which is all that a manager knows that has started without them. */
+    /**
+     * Returns the other managers, from both the cluster state and the Raft configuration. A manager that started
+     * without a quorum knows only the Raft configuration.
+     */
     private SortedSet<NodeId> managers(ClusterState now) {
         var managers = new TreeSet<NodeId>();
         now.nodes().values().filter(node -> node.role() == Node.Role.MANAGER).forEach(node -> managers.add(node.id()));
@@ -98,12 +108,15 @@ public final class Diagnosis {
                 .orElse("");
     }
 
-    /** First alone, which tells the time well; then with what it sees itself. */
+    /**
+     * Queries a manager at depth 0 first, for an accurate clock reading, and then for its own view of the other
+     * managers.
+     */
     private OtherManagerMessage ask(NodeId node, String name, int depth) {
         var other = OtherManagerMessage.newBuilder().setNodeId(node.value()).setHostname(name);
         var channel = peers.channels().to(node);
         if (channel.isEmpty()) {
-            return other.setProblem("its address is not known").build();
+            return other.setProblem("its address is unknown").build();
         }
         var control = ControlGrpc.newBlockingStub(channel.get());
         try {
@@ -124,7 +137,7 @@ public final class Diagnosis {
                 .diagnose(DiagnoseRequest.newBuilder().setDepth(depth).build());
     }
 
-    /** Each level waits for three calls of the one below. */
+    /** Each level must allow for three calls at the level below. */
     private static Duration limit(int depth) {
         return depth == 0
                 ? ClientLimits.DIAGNOSIS_ANSWER
@@ -133,7 +146,7 @@ public final class Diagnosis {
 
     private static String problem(Status status) {
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "no answer within " + ClientLimits.DIAGNOSIS_ANSWER.toSeconds() + " s";
+            return "no response within " + ClientLimits.DIAGNOSIS_ANSWER.toSeconds() + " s";
         }
         var cause = status.getCause();
         return cause == null || cause.getMessage() == null

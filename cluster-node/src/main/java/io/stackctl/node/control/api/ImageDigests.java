@@ -16,27 +16,30 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /*
- * The file's image string is kept in the label com.docker.stack.image, as Docker does: an unchanged string with
- * "changed" or "never" keeps the digest that runs.
+ * As in Docker, the label com.docker.stack.image holds the image name from the compose file. With "changed" or "never",
+ * an unchanged name keeps the running digest.
  */
-/** Pins the images of a stack to digests, once for each deploy, so that all nodes run the same, and learns where they run. */
+/**
+ * Pins a stack's images to digests once per deploy, so that all nodes run the same image, and records the platforms
+ * that each image supports.
+ */
 public final class ImageDigests {
-    /** Asks the image's registry. */
+    /** Queries an image's registry. */
     public interface Registry {
         /**
-         * What it has under that name; empty where there is none to ask.
+         * Looks up an image by name. Returns empty if there is no registry to query.
          *
-         * @throws RuntimeFailure it does not say
+         * @throws RuntimeFailure if the lookup fails
          */
         Optional<RegistryImage> lookUp(String image, Optional<RegistryLogin> login) throws RuntimeFailure;
     }
 
-    /** The services with every image that a digest was found for pinned to it, and what is not known of the others. */
+    /** A spec with its images pinned where a digest was found, and the images that could not be checked. */
     record Resolved<T>(T spec, UncheckedImages unchecked) {}
 
     private static final String IMAGE_LABEL = "com.docker.stack.image";
 
-    /** Managers that read only older formats of the log refuse an image's platforms. */
+    /** Managers that only read older log formats reject image platforms. */
     private static final int FORMAT_WITH_PLATFORMS = 2;
 
     private final Registry registry;
@@ -64,7 +67,7 @@ public final class ImageDigests {
         return new Resolved<>(stack.withServices(services), UncheckedImages.of(asked, answers));
     }
 
-    /** The service with a digest pinned to its image, if its registry gives one. */
+    /** Returns the service with its image pinned to a digest, if the registry provides one. */
     Resolved<ServiceSpec> resolved(ServiceSpec service, ClusterState state, RequestLogins logins) {
         var asked = worthAsking(service, state) ? List.of(service) : List.<ServiceSpec>of();
         var answers = RegistryAnswers.of(registry, asked, logins);
@@ -85,7 +88,7 @@ public final class ImageDigests {
                 : pinned.withPlacement(pinned.placement().withImagePlatforms(found.platforms()));
     }
 
-    /** What the file pins itself has no other digest; once, its platforms are worth the question. */
+    /** An image that the compose file already pins needs no digest, but is looked up once to learn its platforms. */
     private static boolean worthAsking(ServiceSpec service, ClusterState state) {
         var container = service.container();
         return pinnable(service)
@@ -96,7 +99,10 @@ public final class ImageDigests {
                                 .isEmpty());
     }
 
-    /** By service: the image that runs, where the file names the same image as the deploy before and asking is not due. */
+    /**
+     * Returns the running image, by service name, for services whose image name is unchanged since the previous deploy
+     * and needs no new lookup.
+     */
     private static Map<String, String> running(StackSpec stack, ClusterState state, ResolveImageMessage resolve) {
         var images = new TreeMap<String, String>();
         if (resolve != ResolveImageMessage.RESOLVE_IMAGE_CHANGED
@@ -111,7 +117,7 @@ public final class ImageDigests {
                             .equals(service.labels()
                                     .getOrDefault(
                                             IMAGE_LABEL, service.container().image())))
-                    // One that could not be pinned then is worth another question.
+                    // Look up the image again if the previous deploy could not pin it.
                     .filter(spec -> resolve == ResolveImageMessage.RESOLVE_IMAGE_NEVER || !pinnable(spec))
                     .ifPresent(
                             spec -> images.put(service.name(), spec.container().image()));
@@ -119,7 +125,7 @@ public final class ImageDigests {
         return images;
     }
 
-    /** An image that is never pulled is the one that nodes have under its name. */
+    /** An image that is never pulled cannot be pinned: each node runs its local image of that name. */
     static boolean pinnable(ServiceSpec service) {
         var container = service.container();
         return !container.image().contains("@") && container.pull() != PullPolicy.NEVER;

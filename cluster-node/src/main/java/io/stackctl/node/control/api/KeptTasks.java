@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What is wrong with tasks that a deploy leaves as they are, such as that their image was built anew under its name. Those that
- * it starts speak for themselves as they come.
+ * Collects the warnings of tasks that a deploy leaves unchanged, such as an image that was rebuilt under the same name.
+ * New tasks report their own warnings as they start.
  */
 final class KeptTasks {
-    /** Warnings of one deploy; more would hide what it did. */
+    /** Maximum warnings per deploy; more would drown out the deploy's own output. */
     private static final int MOST = 20;
 
     private KeptTasks() {}

@@ -39,7 +39,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What clients read: parts of one state, as messages. Contents of secrets are in none of them. */
+/** Builds listing responses from one cluster state. They never include secret values. */
 public final class Listings {
     private final ClusterState state;
 
@@ -54,7 +54,7 @@ public final class Listings {
         this.quarantines = quarantines;
     }
 
-    /** With the quarantines that the leader has not stored yet, or cannot store. */
+    /** Includes the quarantines that the leader has not stored yet, or cannot store. */
     static Listings of(ClusterState state, Quarantines quarantines) {
         return new Listings(state, quarantines.shown(state));
     }
@@ -134,7 +134,10 @@ public final class Listings {
                 .build();
     }
 
-    /** One service by itself, in the shape of a stack; its version stands for the revision. */
+    /**
+     * Returns the status of a single service in the form of a stack status. The service version serves as the stack
+     * revision.
+     */
     public StackStatusMessage serviceStatus(String name, ServiceId id) {
         var status = status(name);
         var found = state.services().get(id);
@@ -176,7 +179,7 @@ public final class Listings {
         return service(service, new TreeSet<>());
     }
 
-    /** With the spec before, if there is still one. */
+    /** Includes the previous spec, if it is still stored. */
     private ServiceStateMessage inFull(Service service) {
         var message = service(service).toBuilder();
         service.previous()
@@ -186,7 +189,11 @@ public final class Listings {
         return message.build();
     }
 
-    /** {@code nodes}: whose tasks alone; empty for all. */
+    /**
+     * Builds the message for a service and its tasks.
+     *
+     * @param nodes include only the tasks on these nodes; empty for all nodes
+     */
     private ServiceStateMessage service(Service service, SortedSet<String> nodes) {
         var message = ServiceStateMessage.newBuilder()
                 .setService(ServiceCodec.toMessage(service))

@@ -17,7 +17,7 @@ import io.stackctl.wire.proto.ListNetworksRequest;
 import io.stackctl.wire.proto.RemoveContentsReply;
 import io.stackctl.wire.proto.RemoveContentsRequest;
 
-/** What clients ask about networks. */
+/** Handles client requests about networks. */
 final class NetworkCalls {
     private final Publisher publisher;
     private final ControlLoop loop;

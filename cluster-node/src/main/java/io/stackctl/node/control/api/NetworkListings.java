@@ -28,20 +28,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Networks as clients list them: those of the cluster, with who is on them. */
+/** Builds listings of the cluster's networks and their members. */
 final class NetworkListings {
     private final ClusterState state;
     private final boolean members;
     private final Map<String, List<Service>> users;
 
-    /** {@code members}: with the services, tasks and nodes of each. */
+    /**
+     * Creates the listings for a state.
+     *
+     * @param members whether to include each network's services, tasks and nodes
+     */
     NetworkListings(ClusterState state, boolean members) {
         this.state = state;
         this.members = members;
         this.users = users(state);
     }
 
-    /** By the name of the network, in the order of their own names. */
+    /** Returns the services attached to each network, keyed by network name and sorted by service name. */
     private static Map<String, List<Service>> users(ClusterState state) {
         var users = new TreeMap<String, List<Service>>();
         state.services()
@@ -56,7 +60,7 @@ final class NetworkListings {
         return users;
     }
 
-    /** Those that are named; without names all. */
+    /** Lists the named networks, or all networks if none is named. */
     ListNetworksReply of(List<String> namesOrIds) {
         var reply = ListNetworksReply.newBuilder();
         if (namesOrIds.isEmpty()) {
@@ -106,7 +110,7 @@ final class NetworkListings {
         return message.build();
     }
 
-    /** A network that reaches over the nodes gives one to each service at once, as long as it has one. */
+    /** An overlay network assigns each service a virtual IP immediately, unless it has run out of addresses. */
     private boolean lacksAddress(Network network, Service service) {
         return network.vxlan().isPresent()
                 && state.spec(service).endpointMode() == EndpointMode.VIP

@@ -6,7 +6,7 @@ import io.stackctl.node.limits.Looks;
 import io.stackctl.wire.proto.AwaitRevisionReply;
 import io.stackctl.wire.proto.AwaitRevisionRequest;
 
-/** Holds a client until the cluster has changed: it asks for what it shows only then. */
+/** Long poll for a newer revision, so that a client refreshes its display only when the cluster has changed. */
 final class NewerRevision {
     private NewerRevision() {}
 

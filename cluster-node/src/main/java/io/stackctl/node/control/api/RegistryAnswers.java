@@ -21,12 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * What registries said of images, by the names that were asked for.
+ * The results of registry lookups, by requested image name.
  *
- * @param refused why there is no answer for an image, and what helps
+ * @param refused for each failed lookup, the reason and the remedy
  */
 record RegistryAnswers(SortedMap<String, RegistryImage> found, SortedMap<String, String> refused) {
-    /** Registries have their own limit; this is for an engine that does not keep it. */
+    /** Registry lookups have their own timeout; this one covers an engine that ignores it. */
     private static final long WAIT_NANOS = RegistryLimits.ANSWER.plusSeconds(1).toNanos();
 
     RegistryAnswers {
@@ -34,7 +34,10 @@ record RegistryAnswers(SortedMap<String, RegistryImage> found, SortedMap<String,
         refused = Immutable.sorted((Map<String, String>) refused);
     }
 
-    /** Asks for all at once. Services of one image share the question, and the first login for it. */
+    /**
+     * Looks up all images in parallel. Services with the same image share one lookup, which uses the first credentials
+     * found.
+     */
     static RegistryAnswers of(Registry registry, Collection<ServiceSpec> services, RequestLogins logins) {
         var questions = new TreeMap<String, Optional<RegistryLogin>>();
         for (var service : services) {
@@ -67,7 +70,7 @@ record RegistryAnswers(SortedMap<String, RegistryImage> found, SortedMap<String,
         return RegistryAccess.words(failure) + "; "
                 + (failure.kind() == RuntimeFailure.Kind.LOGIN
                         ? RegistryAccess.remedy(image, known)
-                        : "whether there is a newer one is not known");
+                        : "cannot check for a newer image");
     }
 
     private static Optional<RegistryImage> await(Future<Optional<RegistryImage>> answer, long nanos)
@@ -76,15 +79,15 @@ record RegistryAnswers(SortedMap<String, RegistryImage> found, SortedMap<String,
             return answer.get(Math.max(0, nanos), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
             answer.cancel(true);
-            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the engine did not answer in time");
+            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the engine did not respond in time");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the question was interrupted");
+            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the lookup was interrupted");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeFailure refused) {
                 throw refused;
             }
-            throw new IllegalStateException("a registry answers or refuses", e);
+            throw new IllegalStateException("unexpected exception during a registry lookup", e);
         }
     }
 }

@@ -5,7 +5,7 @@ import io.stackctl.wire.proto.RemoveStacksReply;
 import io.stackctl.wire.proto.RemovedObjectMessage;
 import java.util.List;
 
-/** What a removal of stacks did, as clients print it. */
+/** Builds the response to a stack removal. */
 final class RemovalMessages {
     private RemovalMessages() {}
 

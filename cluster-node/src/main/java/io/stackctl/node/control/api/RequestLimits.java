@@ -22,7 +22,7 @@ final class RequestLimits {
         check(stack.services(), state);
     }
 
-    /** Each requested spec replaces the service of its name, if there is one. */
+    /** Checks the limits, assuming that each requested spec replaces any existing service of the same name. */
     static void check(List<ServiceSpec> requested, ClusterState state) throws DecodeException {
         var existing = new HashMap<String, ServiceSpec>();
         for (Service service : state.services()) {

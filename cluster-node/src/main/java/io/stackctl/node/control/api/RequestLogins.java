@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The logins to registries for one request: those that came with it, before those that the cluster keeps. */
+/**
+ * The registry credentials for one request. Credentials sent with the request take precedence over those stored in the
+ * cluster.
+ */
 final class RequestLogins {
     private final ClusterState state;
     private final SortedMap<String, RegistryLogin> sent;
@@ -24,7 +27,11 @@ final class RequestLogins {
         this.sent = sent;
     }
 
-    /** {@code sent}: by the registry's host, as clients send them. */
+    /**
+     * Decodes the credentials of a request.
+     *
+     * @param sent the credentials as the client sent them, by registry host
+     */
     static RequestLogins of(ClusterState state, Map<String, String> sent) throws DecodeException {
         var logins = new TreeMap<String, RegistryLogin>();
         for (var login : sent.entrySet()) {
@@ -37,7 +44,7 @@ final class RequestLogins {
         return new RequestLogins(state, logins);
     }
 
-    /** With what the service's image may be asked for. */
+    /** Returns the credentials for looking up the service's image. */
     Optional<RegistryLogin> find(ServiceSpec service) {
         var registry = ImageRegistry.of(service.container().image());
         return Optional.ofNullable(sent.get(registry)).or(() -> kept(service.name(), registry));
@@ -53,7 +60,10 @@ final class RequestLogins {
                 .map(login -> LoginVault.of(state).open(state, service, registry, login));
     }
 
-    /** What came with the request, for the services that need it, by name and registry; sealed, to be kept. */
+    /**
+     * Encrypts the request's credentials for storage, for the services that need them. Keyed by service name, then by
+     * registry.
+     */
     SortedMap<String, SortedMap<String, SealedLogin>> sealed(Collection<ServiceSpec> services) {
         var sealed = new TreeMap<String, SortedMap<String, SealedLogin>>();
         if (sent.isEmpty()) {

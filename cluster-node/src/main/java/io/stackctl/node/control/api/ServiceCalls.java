@@ -17,7 +17,7 @@ import io.stackctl.wire.proto.ServiceReply;
 import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.util.List;
 
-/** What clients ask of single services. */
+/** Handles client requests for individual services. */
 final class ServiceCalls {
     private final Publisher publisher;
     private final ControlLoop loop;

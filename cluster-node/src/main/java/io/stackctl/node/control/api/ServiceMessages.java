@@ -23,11 +23,15 @@ import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.util.List;
 import java.util.Optional;
 
-/** Requests for single services as clients send them, and their answers. */
+/** Decodes requests for individual services and builds their responses. */
 final class ServiceMessages {
     private ServiceMessages() {}
 
-    /** {@code unchecked}: for the user to know, whatever becomes of the request. */
+    /**
+     * A decoded request.
+     *
+     * @param unchecked the images that could not be checked, reported to the user whatever the outcome of the request
+     */
     record Read<T>(T request, UncheckedImages unchecked) {}
 
     static Read<ServiceRequests.Create> read(CreateServiceRequest message, ClusterState state, ImageDigests digests)
@@ -72,14 +76,18 @@ final class ServiceMessages {
             throws DecodeException {
         var sent = SpecCodec.fromMessage(message);
         RequestLimits.check(List.of(sent), state);
-        // Managers learn it with the image, which may be another one now.
+        // The manager determines the platforms from the image, which may have changed.
         var spec = sent.withPlacement(sent.placement().withImagePlatforms(List.of()));
         return conduct.getResolveImage()
                 ? digests.resolved(spec, state, logins)
                 : new ImageDigests.Resolved<>(spec, UncheckedImages.NONE);
     }
 
-    /** {@code now}: the service as it is, for a request that had been carried out before. */
+    /**
+     * Builds the response to a service request.
+     *
+     * @param now the current service, used when the request is a retry of a completed request
+     */
     static ServiceReply reply(ServiceRequests.Done done, Optional<Service> now, UncheckedImages unchecked) {
         var reply = ServiceReply.newBuilder()
                 .setRevision(done.revision().value())
@@ -96,7 +104,7 @@ final class ServiceMessages {
         return reply.build();
     }
 
-    /** Of services as of contents. */
+    /** Builds the response to a removal. Services share this format with secrets and configs. */
     static RemoveContentsReply reply(List<ContentRequests.Removal> removals) {
         var reply = RemoveContentsReply.newBuilder();
         for (var removal : removals) {

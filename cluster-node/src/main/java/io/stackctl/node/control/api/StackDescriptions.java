@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A stack as it is now, or as it was deployed, in the form in which it would be deployed. */
+/** Describes the current state or an earlier revision of a stack as a deployable spec. */
 final class StackDescriptions {
     private final ClusterState state;
     private final Stack stack;
@@ -32,7 +32,11 @@ final class StackDescriptions {
 
     private final Optional<StackRevision> contents;
 
-    /** {@code contents}: the revision whose secrets and configs it has. */
+    /**
+     * Creates the description.
+     *
+     * @param contents the revision to take secrets and configs from
+     */
     private StackDescriptions(
             ClusterState state, Stack stack, List<ServiceSpec> services, Optional<StackRevision> contents) {
         this.state = state;
@@ -54,7 +58,7 @@ final class StackDescriptions {
                         Replies.notFound("stack " + message.getName() + " has no revision " + message.getRevision()));
     }
 
-    /** Empty if there is no such stack. */
+    /** Returns empty if the stack does not exist. */
     private static Optional<StackSpec> of(ClusterState state, String name) {
         return StackPhase.find(state, name, false).map(stack -> {
             var services = StackPhase.services(state, stack).stream()
@@ -65,7 +69,10 @@ final class StackDescriptions {
         });
     }
 
-    /** As it was deployed in that revision; empty if it is not kept. Networks are those of now: they never change. */
+    /**
+     * Describes the stack as deployed in a revision, or returns empty if that revision is no longer kept. Uses the
+     * current networks, because networks never change.
+     */
     private static Optional<StackSpec> of(ClusterState state, String name, long revision) {
         return StackPhase.find(state, name, false)
                 .flatMap(stack -> stack.revisions().stream()
@@ -108,7 +115,7 @@ final class StackDescriptions {
         return services.stream().flatMap(service -> of.apply(service).stream()).map(FileReference::name);
     }
 
-    /** What is used and belongs to somebody else. */
+    /** Returns the names that the stack uses but does not own. */
     private static List<String> others(Stream<String> used, List<String> own) {
         return used.filter(name -> !own.contains(name)).distinct().sorted().toList();
     }

@@ -11,7 +11,7 @@ import io.stackctl.wire.proto.LockStacksRequest;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** A client's claim on stacks, told how it stands for as long as the call lasts. */
+/** Holds a client's claim on stack locks for the duration of the call, and streams the claim's status to the client. */
 final class StackLockCall implements Runnable {
     private final StackLocks locks;
     private final StackLocks.Claim claim;
@@ -27,13 +27,13 @@ final class StackLockCall implements Runnable {
             LockStacksRequest message, StackLocks locks, ServerCallStreamObserver<LockStacksReply> observer)
             throws StatusException {
         if (message.getStacksCount() == 0 || message.getStacksCount() > StackLockLimits.STACKS) {
-            throw invalid("a lock is for 1 to " + StackLockLimits.STACKS + " stacks");
+            throw invalid("a lock must cover 1 to " + StackLockLimits.STACKS + " stacks");
         }
         if (message.getHolder().length() + message.getPurpose().length() > StackLockLimits.HOLDER_TEXT) {
-            throw invalid("the name of the lock's holder is too long");
+            throw invalid("the name of the lock holder is too long");
         }
         if (message.getToken().isEmpty() || message.getToken().length() > StackLockLimits.TOKEN) {
-            throw invalid("a lock needs a token of 1 to " + StackLockLimits.TOKEN + " characters");
+            throw invalid("a lock token must have 1 to " + StackLockLimits.TOKEN + " characters");
         }
         var stacks = new TreeSet<>(message.getStacksList());
         var claim = locks.claim(message.getToken(), stacks, message.getHolder(), message.getPurpose());

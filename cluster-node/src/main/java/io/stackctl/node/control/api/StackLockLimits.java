@@ -1,18 +1,18 @@
 package io.stackctl.node.control.api;
 
-/** Bounds of the locks that clients hold on stacks. */
+/** Limits for stack locks. */
 public final class StackLockLimits {
     private StackLockLimits() {}
 
-    /** Clients that hold locks of stacks, or wait for one; further ones are refused. */
+    /** Maximum number of clients that hold or wait for stack locks. Further clients are rejected. */
     public static final int CLAIMS = 256;
 
-    /** Stacks that one client locks together. */
+    /** Maximum number of stacks that one client locks at once. */
     public static final int STACKS = 64;
 
-    /** Characters of the names under which a client holds a lock. */
+    /** Maximum combined length of a lock's holder name and purpose. */
     public static final int HOLDER_TEXT = 256;
 
-    /** Characters of the secret by which a client's writes are known to be the holder's. */
+    /** Maximum length of the secret token that identifies the lock holder's writes. */
     public static final int TOKEN = 64;
 }

@@ -23,32 +23,31 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /*
- * A lock is no state: it lives as long as the call of the client that holds it, and as long as this manager leads. So a
- * client that died cannot leave one behind, and a new leader starts without any.
- *
- * The mutex guards the claims, in the order in which they were made. A claim is granted when no earlier one wants a
- * stack of it, so nobody is overtaken and two clients with several stacks each never wait for one another.
+ * Locks are not part of the cluster state. A lock lasts only while the holder's call is open and this manager is the
+ * leader, so a crashed client cannot leave one behind and a new leader starts with none. The mutex guards the claims,
+ * which are kept in arrival order. A claim is granted when no earlier claim includes any of its stacks. This is fair,
+ * and clients that lock several stacks cannot deadlock.
  */
 /**
- * Who works on which stack. A write of a stack goes through while nobody holds its lock, or with the token of the claim
- * that does; it then counts as a claim itself until it is answered.
+ * Tracks which client holds the lock on each stack. A write to a stack is allowed if the stack is unlocked or the write
+ * carries the holder's token. A write to an unlocked stack holds the lock itself until it completes.
  */
 public final class StackLocks {
-    /** How a claim stands. */
+    /** The status of a claim. */
     sealed interface Standing {
         record Waits(LockHolder holder) implements Standing {}
 
         record Granted() implements Standing {}
 
-        /** It was ended, or this manager leads no more. */
+        /** The claim was released, or this manager is no longer the leader. */
         record Over() implements Standing {}
     }
 
     /**
-     * A call's wish for the locks of stacks.
+     * A call's request for the locks on a set of stacks.
      *
-     * @param token the client's, which may make one call after the other for the same claim
-     * @param call tells those apart
+     * @param token chosen by the client, which may make successive calls for the same claim
+     * @param call distinguishes those calls
      */
     record Claim(String token, long call, SortedSet<String> stacks, String who, String what, Instant since) {
         Claim {
@@ -56,7 +55,7 @@ public final class StackLocks {
         }
     }
 
-    /** A write under way. */
+    /** A write in progress. */
     interface Writing extends AutoCloseable {
         @Override
         void close();
@@ -71,16 +70,21 @@ public final class StackLocks {
     private OptionalLong term = OptionalLong.empty();
     private long calls;
 
-    /** @param leadership the term in which this manager leads; locks of another one are gone */
+    /**
+     * Creates an empty lock table.
+     *
+     * @param leadership the term in which this manager is the leader; locks from other terms are discarded
+     */
     public StackLocks(Supplier<OptionalLong> leadership, InstantSource clock) {
         this.leadership = leadership;
         this.clock = clock;
     }
 
     /**
-     * Joins the queue, or takes over the place that an earlier call with this token has. {@link #end} leaves it.
+     * Joins the queue, or takes over the position of an earlier call with the same token. {@link #end} leaves the
+     * queue.
      *
-     * @throws StatusException if this manager does not lead, or the queue is full
+     * @throws StatusException if this manager is not the leader, or the queue is full
      */
     Claim claim(String token, SortedSet<String> stacks, String who, String what) throws StatusException {
         mutex.lock();
@@ -92,7 +96,7 @@ public final class StackLocks {
             }
             if (claims.size() >= StackLockLimits.CLAIMS) {
                 throw Replies.refused(
-                        Refusal.of(Refusal.Kind.LOCKED, "too many clients wait for locks (" + claims.size() + ")"));
+                        Refusal.of(Refusal.Kind.LOCKED, "too many clients are waiting for locks (" + claims.size() + ")"));
             }
             var claim = new Claim(token, ++calls, stacks, who, what, clock.instant());
             add(claim);
@@ -105,7 +109,7 @@ public final class StackLocks {
     private Claim takeOver(Claim earlier, SortedSet<String> stacks) throws StatusException {
         if (!earlier.stacks().equals(stacks)) {
             throw Status.INVALID_ARGUMENT
-                    .withDescription("the token of the lock belongs to one for other stacks")
+                    .withDescription("the lock token is already in use for different stacks")
                     .asException();
         }
         var same = new Claim(earlier.token(), ++calls, stacks, earlier.who(), earlier.what(), earlier.since());
@@ -127,7 +131,7 @@ public final class StackLocks {
         }
     }
 
-    /** Waits until the claim stands otherwise than {@code seen}, or the time is over. */
+    /** Waits until the claim's status differs from {@code seen}, or until the timeout. */
     void await(Claim claim, Standing seen, Duration limit) throws InterruptedException {
         long left = limit.toNanos();
         mutex.lockInterruptibly();
@@ -140,7 +144,10 @@ public final class StackLocks {
         }
     }
 
-    /** Lets the next in. Nothing happens when it has ended already, or another call has taken its place. */
+    /**
+     * Releases the claim and grants the next ones. Does nothing if the claim was already released or another call has
+     * taken it over.
+     */
     void end(Claim claim) {
         mutex.lock();
         try {
@@ -157,8 +164,8 @@ public final class StackLocks {
     /**
      * Begins a write.
      *
-     * @param token of the caller's own claim; one that is unknown here counts for nothing
-     * @throws StatusException if somebody else holds the lock of one of the stacks
+     * @param token the token of the caller's own claim; an unknown token is ignored
+     * @throws StatusException if another client holds the lock on one of the stacks
      */
     Writing write(SortedSet<String> stacks, String token, String who, String what) throws StatusException {
         mutex.lock();
@@ -183,7 +190,9 @@ public final class StackLocks {
         }
     }
 
-    /** The first claim before this one, or before the end of the queue, that wants one of its stacks. */
+    /**
+     * Finds the first earlier claim that shares a stack with this claim. A claim that is not queued counts as the last.
+     */
     private Optional<LockHolder> inTheWay(Claim claim) {
         for (var earlier : claims.values()) {
             if (earlier.token().equals(claim.token())) {

@@ -6,9 +6,11 @@ import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.PartOfStack;
 import io.stackctl.node.control.rpc.Replies;
 
-/** Requests for single objects, which may be parts of a stack that is deployed call by call. */
+/**
+ * Submits requests for individual objects, which may belong to a stack that is being deployed one API call at a time.
+ */
 final class StackParts {
-    /** Holds the lock of a stack during a write. */
+    /** Acquires a stack's lock for the duration of a write. */
     interface Lock {
         StackLocks.Writing take(String requestId, String stack) throws StatusException;
     }
@@ -21,12 +23,16 @@ final class StackParts {
         this.lock = lock;
     }
 
-    /** {@code stack}: empty for an object of its own. */
+    /**
+     * Submits a request and waits for its result.
+     *
+     * @param stack the object's stack; empty for a standalone object
+     */
     <T> T ask(Request<T> request, String stack) throws StatusException, InterruptedException {
         return stack.isEmpty() ? Replies.await(loop.ask(request)) : ask(new PartOfStack<>(request, stack, false));
     }
 
-    /** As {@link #ask}, of one that goes. */
+    /** Like {@link #ask}, for a request that removes the object. */
     <T> T remove(Request<T> request, String stack) throws StatusException, InterruptedException {
         return stack.isEmpty() ? Replies.await(loop.ask(request)) : ask(new PartOfStack<>(request, stack, true));
     }

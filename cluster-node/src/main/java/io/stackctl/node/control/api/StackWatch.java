@@ -14,13 +14,13 @@ import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.WatchStackRequest;
 import java.util.Optional;
 
-/** A client that watches a stack, or one service: it hears of each change, until it is gone or the manager stops. */
+/** Streams each status change of a stack or service to a client, until the client disconnects or the manager stops. */
 final class StackWatch implements Runnable {
     private final WatchStackRequest message;
     private final Publisher publisher;
     private final Outbox<StackStatusMessage> outbox;
 
-    /** To be made in the call's own method, as an {@link Outbox} is. */
+    /** Must be constructed in the RPC method, like an {@link Outbox}. */
     StackWatch(WatchStackRequest message, Publisher publisher, StreamObserver<StackStatusMessage> observer) {
         this.message = message;
         this.publisher = publisher;

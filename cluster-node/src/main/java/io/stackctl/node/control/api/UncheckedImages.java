@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Images whose registries did not say what they are now: nobody may call them unchanged.
+ * Images whose current digest could not be obtained from their registry. They must not be reported as unchanged.
  *
- * @param services that run them, by name
- * @param warnings one for each image
+ * @param services the names of the services that use these images
+ * @param warnings one warning per image
  */
 record UncheckedImages(List<String> services, List<String> warnings) {
     static final UncheckedImages NONE = new UncheckedImages(List.of(), List.of());
@@ -30,11 +30,11 @@ record UncheckedImages(List<String> services, List<String> warnings) {
                     .map(ServiceSpec::name)
                     .toList();
             if (names.isEmpty()) {
-                return; // The file pins it.
+                return; // The compose file already pins this image.
             }
             services.addAll(names);
             warnings.add(
-                    "the registry does not tell the digest of image " + image + " of " + named(names) + ": " + reason);
+                    "cannot resolve the digest of image " + image + " for " + named(names) + ": " + reason);
         });
         return new UncheckedImages(services, warnings);
     }

@@ -1,4 +1,4 @@
-/** What clients of a manager can call, and how answers are put together. */
+/** The gRPC services that a manager offers to clients, and the code that builds their responses. */
 @NullMarked
 package io.stackctl.node.control.api;
 

@@ -9,7 +9,10 @@ import java.util.Optional;
 public final class AffectedWorkloads {
     private AffectedWorkloads() {}
 
-    /** Empty if the change is not one of a stack, a service or their parts, or if the workload is not in that state. */
+    /**
+     * Returns empty if the change does not affect a stack, a service or one of their parts, or if the workload is not
+     * in that state.
+     */
     public static Optional<Workload> of(ClusterState state, Change change) {
         return switch (change) {
             case Change.PutStack(var stack) -> Optional.of(new Workload.OfStack(stack.id()));

@@ -62,17 +62,17 @@ public final class Bug {
         return cause;
     }
 
-    /** For the log. */
+    /** The redacted stack trace, for the log. */
     public Throwable trace() {
         return trace;
     }
 
-    /** What a client is told when its request fails. */
+    /** The error message for a client whose request failed. */
     public String forClient() {
         return "internal error: " + cause + ". This is a bug in stackctl; the manager's log has the stack trace";
     }
 
-    /** Ends the daemon, for a bug that belongs to no single workload. */
+    /** Returns the exception that stops the daemon, for a bug that belongs to no single workload. */
     public IllegalStateException fatal(Activity activity) {
         return new IllegalStateException(
                 "internal error while " + activity.description() + ": " + cause

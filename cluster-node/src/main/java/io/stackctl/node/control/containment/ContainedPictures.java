@@ -19,10 +19,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Computes the desired state of the nodes so that a bug affects only the workload that triggers it. For one thread.
+ * Computes the desired node states so that a bug affects only the workload that triggers it. Not thread-safe.
  *
- * <p>A bug in the views of one service leaves its previous views in place. A bug in a view that services share is traced to
- * workloads by bisection, and they are left out of that view; every transaction then costs a full computation.
+ * <p>A bug in the views of one service leaves its previous views in place. A bug in a view that services share is
+ * traced to workloads by bisection, and they are left out of that view; every transaction then costs a full
+ * computation.
  */
 public final class ContainedPictures {
     private final Quarantines quarantines;
@@ -39,7 +40,7 @@ public final class ContainedPictures {
         this.quarantines = quarantines;
     }
 
-    /** Empty after a bug that belongs to no workload. */
+    /** Computes the desired node states from scratch. Returns empty after a bug that belongs to no workload. */
     public Optional<Pictures> of(ClusterState state) {
         general = Optional.empty();
         var pictures = Bug.attempt(
@@ -75,7 +76,10 @@ public final class ContainedPictures {
         return general;
     }
 
-    /** Also called for a new leader, whose reports as a follower quarantined nothing. */
+    /**
+     * Reports the failing workloads. Also called on a new leader, because its reports as a follower quarantined
+     * nothing.
+     */
     public void reportFailing(ClusterState state) {
         failing.forEach((service, bug) -> Workload.of(state, service)
                 .ifPresent(workload -> quarantines.report(state, workload, Activity.PUBLISH, bug)));

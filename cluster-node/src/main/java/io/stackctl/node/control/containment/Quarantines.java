@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where all threads of a manager report bugs, and the workloads that it has quarantined as the leader.
+ * Collects bug reports from all threads of a manager, and tracks the workloads that it has quarantined as the leader.
  *
  * <p>The leader's memory is authoritative, so containment works at every log format and does not depend on a write. The
  * state holds a copy for followers and events. A new leader starts without quarantines: it may run a fixed version.
@@ -52,7 +52,7 @@ public final class Quarantines {
         return state.settings().format() >= STORED_FORMAT;
     }
 
-    /** This manager has become the leader. Reports of an earlier time were only logged. */
+    /** Called when this manager becomes the leader. Earlier reports were only logged. */
     public synchronized void startLeading() {
         active = Table.empty();
         changedIn.clear();
@@ -107,7 +107,7 @@ public final class Quarantines {
                 : new TreeSet<>(current.keys().toList());
     }
 
-    /** What clients are shown together with that state. */
+    /** Returns the quarantines to show to clients together with that state. */
     public Table<Workload, Quarantine> shown(ClusterState state) {
         return leading ? active : state.quarantines();
     }

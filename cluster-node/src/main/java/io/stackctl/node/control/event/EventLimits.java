@@ -2,15 +2,15 @@ package io.stackctl.node.control.event;
 
 import java.time.Duration;
 
-/** How much of the past a manager keeps in memory. */
+/** Limits on the event history that a manager keeps in memory. */
 final class EventLimits {
-    /** Stacks remember their deploys longer, in their revisions. */
+    /** Maximum age of an event. Stack revisions keep the deploy history for longer. */
     static final Duration AGE = Duration.ofHours(1);
 
-    /** Events of large deploys: at a few hundred bytes each, some megabytes. */
+    /** Maximum number of events. Enough for large deploys; at a few hundred bytes each, they use a few megabytes. */
     static final int KEPT = 20_000;
 
-    /** Events that are read at once for one client. */
+    /** Number of events read in one batch for a client. */
     static final int TOGETHER = 500;
 
     private EventLimits() {}

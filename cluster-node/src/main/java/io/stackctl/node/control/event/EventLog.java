@@ -16,8 +16,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The events of the last hour, which each manager makes by itself of the log that it follows: a change of leaders loses none. Stands between
- * the store and its listener. The lock guards the list.
+ * Keeps the events of the last hour. Each manager derives them from the Raft log, so a leader change loses none. Sits
+ * between the store and its listener. The lock guards the list.
  */
 public final class EventLog implements Store.Listener {
     private final Store.Listener next;
@@ -25,9 +25,9 @@ public final class EventLog implements Store.Listener {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition more = lock.newCondition();
     private final List<ClusterEvent> events = new ArrayList<>();
-    /** How many there were since the manager started, also of those that are forgotten. */
+    /** Event counts since the manager started, including discarded events. */
     private final Map<Happening, Long> counts = new HashMap<>();
-    /** The number of the first event that is kept, counted since the manager started. */
+    /** The sequence number of the oldest retained event, counted from the manager's start. */
     private long first;
 
     public EventLog(Store.Listener next, Quarantines quarantines) {
@@ -54,7 +54,7 @@ public final class EventLog implements Store.Listener {
         }
     }
 
-    /** Some at a time: the rest moves up. */
+    /** Discards old events in batches, because each removal shifts the rest of the list. */
     private void forget() {
         int old = Math.max(0, events.size() - EventLimits.KEPT);
         var oldest = events.getLast().at().minus(EventLimits.AGE);
@@ -67,7 +67,7 @@ public final class EventLog implements Store.Listener {
         }
     }
 
-    /** How many events there were since the manager started, by what happened. */
+    /** Returns the event counts since the manager started, by type and action. */
     public Map<Happening, Long> counts() {
         lock.lock();
         try {
@@ -77,7 +77,7 @@ public final class EventLog implements Store.Listener {
         }
     }
 
-    /** The number of the next event that happens. */
+    /** Returns the sequence number of the next event. */
     long end() {
         lock.lock();
         try {
@@ -87,7 +87,10 @@ public final class EventLog implements Store.Listener {
         }
     }
 
-    /** The number of the first event behind that one; the first that is kept for revision 0. */
+    /**
+     * Returns the sequence number of the first event after the given position. For revision 0, that is the oldest
+     * retained event.
+     */
     long behind(long revision, int ordinal) {
         lock.lock();
         try {
@@ -107,10 +110,17 @@ public final class EventLog implements Store.Listener {
         }
     }
 
-    /** {@code from}: the number of the first of the events; a later one than asked for when some are forgotten. */
+    /**
+     * A batch of events.
+     *
+     * @param from the sequence number of the first event; higher than requested if events were discarded
+     */
     record Part(long from, List<ClusterEvent> events) {}
 
-    /** Some events from that number on; waits for the first, and gives none when there is none in time. */
+    /**
+     * Reads a batch of events starting at {@code from}. Waits for the first event, and returns an empty batch on
+     * timeout.
+     */
     Part read(long from, Duration limit) throws InterruptedException {
         long left = limit.toNanos();
         lock.lockInterruptibly();

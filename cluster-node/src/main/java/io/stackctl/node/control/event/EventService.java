@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** Tells clients what happened, and what happens. A client that reads slowly misses what is forgotten meanwhile, and hears so. */
+/**
+ * Streams past and new events to clients. A slow client misses events that are discarded in the meantime, and is told
+ * how many.
+ */
 public final class EventService extends EventsGrpc.EventsImplBase {
     private final EventLog log;
     private final InstantSource clock;
@@ -56,10 +59,10 @@ public final class EventService extends EventsGrpc.EventsImplBase {
         }
     }
 
-    /** However long the client takes: somebody may read page by page. */
+    /** Waits as long as the client needs: the user may be reading in a pager. */
     private static void send(EventMessage message, Outbox<EventMessage> client) throws InterruptedException {
         while (!client.send(message, Limits.SEND_WAIT) && !client.over()) {
-            // It is still there: one that is not is noticed by the connection.
+            // The client is still connected. The transport detects a client that has gone away.
         }
     }
 
@@ -67,7 +70,7 @@ public final class EventService extends EventsGrpc.EventsImplBase {
         return request.getFollow() && request.getUntil() > 0 && request.getUntil() <= Nanos.of(clock.instant());
     }
 
-    /** To the end that the client set, or until it is time to see whether it is still there. */
+    /** Returns the time until the client's end time or the next disconnect check, whichever is sooner. */
     private Duration wait(WatchEventsRequest request) {
         if (request.getUntil() == 0) {
             return Limits.HEARTBEAT;

@@ -1,4 +1,4 @@
-/** What happened in the last hour, for whoever asks. */
+/** Keeps the last hour of cluster events and streams them to clients. */
 @NullMarked
 package io.stackctl.node.control.event;
 

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has a node run a client's command in the container of a task, or use it otherwise. */
+/** Forwards a client's exec, attach or copy request to the node that runs the task's container. */
 public final class CommandService extends CommandsGrpc.CommandsImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(CommandService.class);
 
@@ -56,8 +56,8 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
     private static String name(Caller caller) {
         return switch (caller) {
             case Caller.Client client -> client.name();
-            case Caller.Member member -> "somebody on node " + member.node();
-            case Caller.Local _, Caller.Anonymous _ -> "somebody on this machine";
+            case Caller.Member member -> "a user on node " + member.node();
+            case Caller.Local _, Caller.Anonymous _ -> "a local user";
         };
     }
 
@@ -98,7 +98,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         private void start(ExecStart start) throws StatusException, InterruptedException {
             if (broker.size() >= ExecLimits.COMMANDS) {
                 throw Status.RESOURCE_EXHAUSTED
-                        .withDescription("the manager passes on " + ExecLimits.COMMANDS + " commands already")
+                        .withDescription("the manager has reached its limit of " + ExecLimits.COMMANDS + " concurrent commands")
                         .asException();
             }
             var state = publisher.state();
@@ -114,7 +114,10 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
             Thread.ofVirtual().name("command-wait").start(() -> await(state, node));
         }
 
-        /** Not what it runs: that may hold secrets. A cluster that can write nothing in this moment is helped all the same. */
+        /**
+         * Records the access, but not the command, which may contain secrets. Does not wait for the write, so that exec
+         * also works while the cluster cannot commit.
+         */
         private Task note(Task task, ExecStart start) throws InterruptedException {
             if (!start.hasLook()) {
                 var use = switch (start.getUseCase()) {
@@ -138,7 +141,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         }
 
         private void gone() {
-            passage.fail(Status.CANCELLED.withDescription("the client is gone").asException());
+            passage.fail(Status.CANCELLED.withDescription("the client disconnected").asException());
         }
 
         @Override
@@ -152,7 +155,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                 passage.endInput();
             } else {
                 passage.fail(Status.INVALID_ARGUMENT
-                        .withDescription("the client does not say what to run")
+                        .withDescription("the client did not specify a command")
                         .asException());
             }
         }
@@ -166,7 +169,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                 .orElseThrow(() -> Replies.notFound("no such task: " + id));
         if (task.node().isEmpty() || !task.phase().started()) {
             throw Status.FAILED_PRECONDITION
-                    .withDescription("task " + id + " does not run")
+                    .withDescription("task " + id + " is not running")
                     .asException();
         }
         return task;
@@ -178,14 +181,13 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         boolean command = start.getUseCase() == ExecStart.UseCase.USE_NOT_SET;
         if (!session.takesCommands() || (!command && session.formats() < ExecLimits.FORMAT_OF_USES)) {
             throw Status.FAILED_PRECONDITION
-                    .withDescription("the daemon of node " + hostname(state, node)
-                            + " is of an older version, which does not do this for others: upgrade it")
+                    .withDescription("the daemon on node " + hostname(state, node) + " is too old to support this operation remotely; upgrade it")
                     .asException();
         }
         return session;
     }
 
-    /** A node that is up comes within seconds to a manager that has just begun to lead. */
+    /** Waits for the node's session: a node that is up connects to a new leader within seconds. */
     private Optional<AgentSession> connected(ClusterState state, NodeId node) throws InterruptedException {
         boolean up = state.nodes()
                 .get(node)

@@ -2,18 +2,18 @@ package io.stackctl.node.control.exec;
 
 import java.time.Duration;
 
-/** Bounds of the commands that a manager passes on. */
+/** Limits for the commands that a manager relays. */
 final class ExecLimits {
-    /** How long a node may take to connect, and then to call back; it does so at once. */
+    /** How long a node may take to connect, and then to call back. It normally calls back immediately. */
     static final Duration NODE_WAIT = Duration.ofSeconds(10);
 
-    /** How often a manager looks whether a node has connected. */
+    /** How often a manager checks whether a node has connected. */
     static final Duration NODE_LOOK = Duration.ofMillis(100);
 
-    /** Commands of all clients under way: each holds two streams. */
+    /** Maximum concurrent commands across all clients. Each command holds two streams. */
     static final int COMMANDS = 512;
 
-    /** The log format that nodes read which do more with containers than run commands. */
+    /** The lowest log format that a node must support for container operations other than exec. */
     static final int FORMAT_OF_USES = 3;
 
     private ExecLimits() {}

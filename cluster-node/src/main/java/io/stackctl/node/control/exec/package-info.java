@@ -1,4 +1,4 @@
-/** Commands that clients run in containers of tasks. */
+/** Relays commands that clients run in task containers. */
 @NullMarked
 package io.stackctl.node.control.exec;
 

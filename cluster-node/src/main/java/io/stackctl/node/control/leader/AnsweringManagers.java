@@ -16,18 +16,25 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Which managers take part in what is decided now. The leader of the log knows who answered it a moment ago. A node's status
- * does not say it: its daemon may be away for a minute, for an upgrade, before the node counts as down.
+ * Determines which managers currently take part in the quorum, from their recent responses to the Raft leader. Node
+ * status is not enough: a daemon can be stopped for a minute, for an upgrade, before its node is marked down.
  */
 public final class AnsweringManagers {
     private final Supplier<Optional<Quorum>> quorum;
 
-    /** {@code quorum}: empty while the store is not open, and for a store that nobody shares. */
+    /**
+     * Creates the check.
+     *
+     * @param quorum empty until the store is open, and for a store that is not replicated
+     */
     public AnsweringManagers(Supplier<Optional<Quorum>> quorum) {
         this.quorum = quorum;
     }
 
-    /** Looks for a moment, until they are enough: a single answer may be late. On a manager that does not lead, what the state says. */
+    /**
+     * Returns the reachable managers. Polls briefly until {@code enough} is satisfied, because a single response may be
+     * late. On a follower, returns the nodes that the cluster state marks as ready.
+     */
     public SortedSet<NodeId> look(ClusterState state, Predicate<SortedSet<NodeId>> enough) throws InterruptedException {
         long end = System.nanoTime() + DisasterLimits.MANAGER_ANSWER.toNanos();
         while (true) {
@@ -44,8 +51,8 @@ public final class AnsweringManagers {
     }
 
     /**
-     * Without those that answer as the voter that they were before: one that was demoted and promoted again counts when it votes
-     * with its new log. Until then the loss of another one might leave no majority.
+     * Excludes managers that respond as an earlier incarnation. A manager that was demoted and promoted again counts
+     * only once it votes with its new log; until then, losing another manager could break the quorum.
      */
     static SortedSet<NodeId> voting(List<Peer> answering, ClusterState state) {
         return new TreeSet<>(answering.stream()
@@ -57,7 +64,7 @@ public final class AnsweringManagers {
                 .toList());
     }
 
-    /** Managers of the state that do not answer. */
+    /** Returns the managers in the cluster state that are not responding. */
     public List<NodeId> silent(ClusterState state) throws InterruptedException {
         var managers = state.nodes()
                 .values()

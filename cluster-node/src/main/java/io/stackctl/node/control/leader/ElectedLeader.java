@@ -8,21 +8,25 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The way to whichever manager leads. During an election it is waited for: most callers would only ask again. */
+/** Provides a channel to the current leader. Waits during an election, because most callers would only retry. */
 public final class ElectedLeader implements Forwarding.Leaders {
     private final NodeId self;
     private final Supplier<Optional<NodeId>> leader;
     private final PeerChannels channels;
     private final Pause pause;
 
-    /** Between two looks. */
+    /** The pause between two checks for a leader. */
     public interface Pause {
         Pause REAL = () -> TimeUnit.NANOSECONDS.sleep(Looks.LEADER.toNanos());
 
         void take() throws InterruptedException;
     }
 
-    /** {@code leader}: who leads, as far as this manager knows; it may be this one. */
+    /**
+     * Creates the leader lookup.
+     *
+     * @param leader the leader as known to this manager, which may be the leader itself
+     */
     public ElectedLeader(NodeId self, Supplier<Optional<NodeId>> leader, PeerChannels channels, Pause pause) {
         this.self = self;
         this.leader = leader;
@@ -35,7 +39,7 @@ public final class ElectedLeader implements Forwarding.Leaders {
         long end = System.nanoTime() + LeaderLimits.LEADER_WAIT.toNanos();
         while (true) {
             var now = leader.get();
-            // This manager may have been elected while it waited: then nobody else will be.
+            // This manager may have been elected while waiting, in which case no other leader will appear.
             if (now.equals(Optional.of(self)) || System.nanoTime() > end) {
                 return Optional.empty();
             }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * For whom a manager passes a call on. Each manager lets callers in by the state that it knows, which may be old: so whoever
- * answers holds the caller against its own once more.
+ * Carries the original caller's identity on a forwarded call. Each manager authorizes callers against its own state,
+ * which may be stale, so the manager that handles the call checks the caller again.
  */
 public final class ForwardedCaller {
     private static final Metadata.Key<String> FOR =
@@ -32,7 +32,10 @@ public final class ForwardedCaller {
         this.clock = clock;
     }
 
-    /** Names the caller to whoever the call is passed on to. One from the manager's own machine is the manager itself. */
+    /**
+     * Adds the caller's identity to the headers of a forwarded call. A local caller acts as the forwarding manager
+     * itself.
+     */
     static void name(Caller caller, Metadata headers) {
         switch (caller) {
             case Caller.Member(var node, var _, var host) ->
@@ -43,10 +46,10 @@ public final class ForwardedCaller {
     }
 
     /**
-     * Who makes a call that another manager passed on.
+     * Returns the original caller of a forwarded call.
      *
-     * @param by that manager
-     * @throws StatusException the state of this manager does not let the caller in
+     * @param by the forwarding manager
+     * @throws StatusException if this manager's state does not authorize the caller
      */
     Caller caller(Caller by, Metadata headers) throws StatusException {
         var named = headers.get(FOR);
@@ -55,19 +58,19 @@ public final class ForwardedCaller {
         }
         var words = named.split(" ", -1);
         if (words.length != 3) {
-            throw refused("the manager that passed this call on does not say for whom");
+            throw refused("the forwarding manager did not identify the caller");
         }
         return switch (words[0]) {
             case NODE -> checked(new Caller.Member(new NodeId(words[1]), Node.Role.MANAGER, words[2]));
             case CLIENT -> checked(new Caller.Client(new ClientId(words[1]), "", words[2]));
-            default -> throw refused("the manager that passed this call on does so for a " + words[0]);
+            default -> throw refused("the forwarding manager sent an unknown caller type: " + words[0]);
         };
     }
 
     /**
-     * The caller as this manager's state has it.
+     * Checks the caller against this manager's state, and returns the caller as recorded there.
      *
-     * @throws StatusException it has no place there, or none any more
+     * @throws StatusException if the caller is not, or no longer, authorized
      */
     Caller checked(Caller caller) throws StatusException {
         return switch (caller) {
@@ -84,12 +87,12 @@ public final class ForwardedCaller {
                         .flatMap(trust -> trust.client(id))
                         .filter(client -> clock.instant().isBefore(client.expires()))
                         .map(client -> new Caller.Client(id, client.name(), host))
-                        .orElseThrow(() -> refused("client certificate " + id + " was revoked, or has ended"));
+                        .orElseThrow(() -> refused("client certificate " + id + " was revoked or has expired"));
             case Caller.Local _, Caller.Anonymous _ -> caller;
         };
     }
 
-    /** Where the managers are, for an operator's tool. */
+    /** Returns the header that lists the managers' addresses for a remote CLI. */
     Metadata managers() {
         var headers = new Metadata();
         headers.put(ManagersHeader.KEY, String.join(",", Certificates.managers(state.get())));

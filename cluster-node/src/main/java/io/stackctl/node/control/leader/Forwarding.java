@@ -20,17 +20,18 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets any manager serve. What only reads is answered where it was asked, see {@link Reads}; another call that reaches a
- * manager which does not lead is passed on to the leader as it is, with the name of the caller, and its answers back. A call is passed on once; if the lead has changed meanwhile, the caller is told to try again.
+ * Lets any manager accept any call. Reads are served locally; see {@link Reads}. A follower forwards other calls to the
+ * leader unchanged, with the caller's identity, and relays the responses. A call is forwarded only once: if the leader
+ * has changed in the meantime, the caller is told to retry.
  */
 public final class Forwarding implements ServerInterceptor {
-    /** The node that passed a call on. */
+    /** The node that forwarded the call. */
     private static final Metadata.Key<String> FORWARDED =
             Metadata.Key.of("stackctl-forwarded-by", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final Context.Key<NodeId> ASKED = Context.key("asked");
 
-    /** Between two looks whether the leader that a call was passed on to still leads. */
+    /** How often to check that the target of a forwarded call is still the leader. */
     private static final Duration LEADER_WATCH = Duration.ofMillis(250);
 
     private final NodeId self;
@@ -41,16 +42,23 @@ public final class Forwarding implements ServerInterceptor {
 
     /** Finds the leader. */
     interface Leaders {
-        /** The way to it, waited for during an election; empty when this manager leads, or nobody does in time. */
+        /**
+         * Returns a channel to the leader, waiting during an election. Returns empty if this manager is the leader or
+         * no leader is elected in time.
+         */
         Optional<Channel> await() throws InterruptedException;
 
-        /** Whether it is known that another manager leads than the one at the end of that way. */
+        /** Whether the leader is known to be a different manager than the one that the channel connects to. */
         default boolean moved(Channel way) {
             return false;
         }
     }
 
-    /** {@code reads}: those that this manager answers by itself; empty for none. */
+    /**
+     * Creates the interceptor.
+     *
+     * @param reads the calls that this manager serves locally; empty for none
+     */
     public Forwarding(
             NodeId self, BooleanSupplier leads, Leaders leaders, Optional<Reads> reads, ForwardedCaller callers) {
         this.callers = callers;
@@ -60,7 +68,7 @@ public final class Forwarding implements ServerInterceptor {
         this.reads = reads;
     }
 
-    /** The node that was asked by whoever made the current call, which may not be the one that answers. */
+    /** Returns the node that originally received the current call, which may differ from the node that handles it. */
     public static Optional<NodeId> asked() {
         return Optional.ofNullable(ASKED.get());
     }
@@ -68,7 +76,7 @@ public final class Forwarding implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> asked, Metadata headers, ServerCallHandler<Q, R> next) {
-        // Only managers speak for others.
+        // Only managers may forward calls on behalf of others.
         boolean client = Caller.current() instanceof Caller.Client;
         var by = client ? null : headers.get(FORWARDED);
         var call = client ? withHeaders(asked, callers.managers()) : asked;
@@ -88,14 +96,14 @@ public final class Forwarding implements ServerInterceptor {
         }
     }
 
-    /** Waits here for a majority, on the call's own thread. */
+    /** Blocks the call's own thread while waiting for a quorum. */
     private <Q, R> ServerCall.Listener<Q> read(
             Reads known, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         try {
             return switch (known.way(call.getMethodDescriptor().getFullMethodName(), headers)) {
                 case Reads.Way.ByLeader() -> decide(call, headers, next, null);
                 case Reads.Way.Here(var added) -> {
-                    // It was let in by what this manager knew before the majority answered.
+                    // The caller was authorized against the state from before the quorum check, so check again.
                     var caller = callers.checked(Caller.current());
                     yield Contexts.interceptCall(context(self, caller), withHeaders(call, added), headers, next);
                 }
@@ -159,7 +167,7 @@ public final class Forwarding implements ServerInterceptor {
                 return;
             }
             relay.start(way.get());
-            // A leader whose packets are lost answers nothing and refuses nothing.
+            // A leader behind packet loss neither responds nor fails the call, so watch for a new leader.
             while (!relay.awaitEnd(LEADER_WATCH)) {
                 if (leaders.moved(way.get())) {
                     relay.abandon();

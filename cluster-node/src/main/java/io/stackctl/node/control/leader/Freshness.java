@@ -9,13 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * How new this manager's state is. Asks a majority by raft's read-index: before each read that must not be older than its
- * question, and now and then by itself, so that a read which may be old can say how old.
+ * Tracks how current this manager's state is, using Raft's read index. Checks with a quorum before each linearizable
+ * read, and periodically so that a stale read can report its age.
  */
 public final class Freshness implements AutoCloseable {
     private final Supplier<Optional<Quorum>> quorum;
     private final Thread thread;
-    /** When the last question was asked that a majority answered, in nanoseconds of this process. */
+    /** When the last check that a quorum confirmed was started, as a {@link System#nanoTime} value. */
     private volatile OptionalLong sure = OptionalLong.empty();
 
     public Freshness(Supplier<Optional<Quorum>> quorum) {
@@ -27,12 +27,17 @@ public final class Freshness implements AutoCloseable {
         thread.start();
     }
 
-    /** Whether there are others to ask, in whatever number; a store that nobody shares is as new as it can be. */
+    /**
+     * Whether the store is replicated, with any number of managers. A store that is not replicated is always current.
+     */
     public boolean asksOthers() {
         return quorum.get().isPresent();
     }
 
-    /** Waits until the state holds all that was acknowledged before the call; false when no majority answers in time. */
+    /**
+     * Waits until the state includes every write acknowledged before this call. Returns false if no quorum responds in
+     * time.
+     */
     public boolean await(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
@@ -56,7 +61,7 @@ public final class Freshness implements AutoCloseable {
         return true;
     }
 
-    /** Since when the state may be old; empty when it never was known to be new. */
+    /** Returns the time since the state was last confirmed current, or empty if it never was. */
     Optional<Duration> age() {
         var last = sure;
         return last.isEmpty()
@@ -71,7 +76,7 @@ public final class Freshness implements AutoCloseable {
                 TimeUnit.NANOSECONDS.sleep(Looks.FRESH.toNanos());
             }
         } catch (InterruptedException _) {
-            // The manager stops.
+            // The manager is stopping.
         }
     }
 

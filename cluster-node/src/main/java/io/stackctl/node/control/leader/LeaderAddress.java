@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Who leads, as far as this manager knows, and where that manager is reached. */
+/** Provides the ID and address of the leader, as known to this manager. */
 public final class LeaderAddress {
     private final NodeId self;
     private final ControlLoop loop;
@@ -16,8 +16,11 @@ public final class LeaderAddress {
     private final Function<NodeId, Optional<String>> heard;
 
     /**
-     * @param elected whom this manager's log follows
-     * @param heard where another manager is reached by its own word: it may have moved, and the state not know it yet
+     * Creates the lookup.
+     *
+     * @param elected the leader according to this manager's Raft node
+     * @param heard the address that another manager itself reported, which is newer than the cluster state if that
+     *     manager has moved
      */
     public LeaderAddress(
             NodeId self,
@@ -36,12 +39,12 @@ public final class LeaderAddress {
         return loop.leading() ? Optional.of(self) : elected.get().filter(other -> !other.equals(self));
     }
 
-    /** Another manager that leads; empty when none does, or this one. */
+    /** Returns the leader, or empty if there is none or this manager is the leader. */
     Optional<NodeId> other() {
         return node().filter(leader -> !leader.equals(self));
     }
 
-    /** HOST:PORT of another manager; empty when none leads, or this one. */
+    /** Returns the leader's HOST:PORT, or empty if there is no leader or this manager is the leader. */
     public Optional<String> elsewhere() {
         return other().flatMap(leader -> heard.apply(leader)
                 .or(() -> publisher

@@ -2,19 +2,19 @@ package io.stackctl.node.control.leader;
 
 import java.time.Duration;
 
-/** How long managers wait for each other, and for a leader. */
+/** Timeouts for waiting on other managers and on a leader. */
 public final class LeaderLimits {
     private LeaderLimits() {}
 
-    /** How long a manager that is to vote may take to catch up with the log. */
+    /** How long a new voter may take to catch up with the Raft log. */
     public static final Duration VOTER_CHANGE = Duration.ofSeconds(20);
 
-    /** How long a call waits on a manager that does not lead until one does. */
+    /** How long a call on a follower waits for a leader to be elected. */
     public static final Duration LEADER_WAIT = Duration.ofSeconds(5);
 
-    /** How long a majority may take to say that a manager's state is new, */
+    /** How long a quorum may take to confirm that a manager's state is current. */
     public static final Duration FRESH_ANSWER = Duration.ofSeconds(1);
 
-    /** How long a new manager may take to lead for the first time. */
+    /** How long a new manager may take to win its first election. */
     public static final Duration FIRST_ELECTION = Duration.ofSeconds(20);
 }

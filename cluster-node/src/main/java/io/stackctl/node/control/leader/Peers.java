@@ -9,31 +9,34 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What a manager has to do with the other managers.
+ * A manager's connections to the other managers.
  *
- * @param self its own voter
- * @param quorum empty while its store is not open
- * @param raft what they call of its store; empty for a store that nobody shares
+ * @param self this manager's voter identity
+ * @param quorum empty until the store is open
+ * @param raft the Raft service that the other managers call; empty for a store that is not replicated
  */
 public record Peers(
         Peer self, Supplier<Optional<Quorum>> quorum, PeerChannels channels, Optional<BindableService> raft) {
-    /** Of a manager that has no others. */
+    /** Returns the peers of a manager whose store is not replicated. */
     public static Peers none(NodeId self) {
         return new Peers(new Peer(self, 1), Optional::empty, PeerChannels.NONE, Optional.empty());
     }
 
-    /** Whom this manager's log follows, as far as it knows. */
+    /** Returns the leader according to this manager's Raft node. */
     public Optional<NodeId> leader() {
         return quorum.get().flatMap(Quorum::leader).map(Peer::node);
     }
 
-    /** Whether no other manager was elected before the call, as far as a majority knows; a store of one's own has no others. */
+    /**
+     * Confirms with a quorum that no other manager was elected before this call. Always true for a store that is not
+     * replicated.
+     */
     public boolean confirmLead() throws InterruptedException {
         var now = quorum.get();
         return now.isPresent() ? now.get().confirmLead(LeaderLimits.FRESH_ANSWER) : raft.isEmpty();
     }
 
-    /** The incarnation in which a node votes; empty when it does not, and that is decided. */
+    /** Returns the incarnation in which a node votes, or empty if the committed configuration excludes the node. */
     public Optional<Integer> votesAs(NodeId node) {
         return quorum.get()
                 .flatMap(now -> now.counting().stream()

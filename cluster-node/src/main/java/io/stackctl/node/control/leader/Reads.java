@@ -15,11 +15,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Which calls only read, and who answers them: any manager, once it is sure that it knows everything that was
- * acknowledged before; at once, where the caller is content with what the manager knows.
+ * Decides which manager serves a call. Any manager serves a read once it has confirmed that it has every previously
+ * acknowledged write, or immediately if the caller accepts stale data.
  */
 public final class Reads {
-    /** Only the leader hears whether the other managers are there. */
+    /** Served by the leader, because only the leader knows whether the other managers are reachable. */
     private static final String NODES = ControlGrpc.getListNodesMethod().getFullMethodName();
 
     private static final SortedSet<String> METHODS = new TreeSet<>(List.of(
@@ -47,35 +47,38 @@ public final class Reads {
         this.freshness = freshness;
     }
 
-    /** Who answers a call. */
+    /** Where a call is served. */
     sealed interface Way {
-        /** This manager. {@code headers}: for its answer. */
+        /**
+         * On this manager.
+         *
+         * @param headers the headers to add to the response
+         */
         record Here(Metadata headers) implements Way {}
 
-        /** Whoever leads. */
+        /** On the leader. */
         record ByLeader() implements Way {}
 
         record Refused(StatusException why) implements Way {}
     }
 
-    /** Waits for a majority where the call needs one. */
+    /** Routes a call, waiting for a quorum if the call needs one. */
     Way way(String method, Metadata asked) throws InterruptedException {
         if (method.equals(ControlGrpc.getDiagnoseMethod().getFullMethodName())) {
-            // Of this very manager, most of all when it is cut off.
+            // Diagnostics describe this particular manager, especially when it is partitioned.
             return new Way.Here(new Metadata());
         }
         boolean stale = asked.containsKey(StaleRead.ASKED);
         if (!METHODS.contains(method)) {
             return stale
-                    ? refused(Status.INVALID_ARGUMENT, "--stale is for commands that only read")
+                    ? refused(Status.INVALID_ARGUMENT, "--stale can only be used with read-only commands")
                     : new Way.ByLeader();
         }
         if (stale) {
             return state.get().settings().id().isEmpty()
                     ? refused(
                             Status.FAILED_PRECONDITION,
-                            "this manager has not reached a majority since its daemon started, and so knows nothing that"
-                                    + " is certain")
+                            "this manager has not reached a quorum since its daemon started, so it has no confirmed state to read")
                     : new Way.Here(age());
         }
         if (!freshness.asksOthers()) {
@@ -88,13 +91,12 @@ public final class Reads {
         }
         return refused(
                 Status.UNAVAILABLE,
-                "The swarm does not have a leader. It's possible that too few managers are online. Make sure more"
-                        + " than half of the managers are online. --stale reads what this manager knew last.");
+                "The swarm does not have a leader. It's possible that too few managers are online. Make sure " + "more than half of the managers are online. Use --stale to read this manager's last known " + "state.");
     }
 
     /**
-     * Whether this manager may answer a call that another one passed on to it as the leader: it may lead no longer, and not
-     * have heard of that. Waits for a majority where the call only reads; a write needs one anyway.
+     * Whether this manager may serve a call that was forwarded to it as the leader. It may have lost leadership without
+     * knowing, so a read waits for a quorum. A write needs a quorum anyway.
      */
     boolean mayAnswer(String method) throws InterruptedException {
         return !METHODS.contains(method) || freshness.await(LeaderLimits.LEADER_WAIT);

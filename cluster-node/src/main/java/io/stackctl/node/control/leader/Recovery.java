@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Takes the decision from managers that are gone: first makes sure that they do not answer. */
+/** Recovers from a lost quorum by making this manager the only voter, after verifying that no quorum responds. */
 public final class Recovery {
     private final Supplier<Optional<Quorum>> quorum;
     private final Supplier<ClusterState> state;
@@ -23,15 +23,16 @@ public final class Recovery {
     }
 
     /**
-     * Makes this manager the only voter. Does nothing when it is that already by an earlier recovery, which ended before the
-     * others were out of the state.
+     * Makes this manager the only voter. Does nothing if an interrupted recovery already did so but had not yet removed
+     * the other managers from the cluster state.
      *
-     * @throws StatusException a majority answers, or this manager cannot be the only one; nothing has changed
+     * @throws StatusException if a quorum responds, or this manager cannot become the only voter; nothing is changed in
+     *     that case
      */
     public void standAlone() throws StatusException, InterruptedException {
         var now = quorum.get()
                 .orElseThrow(() -> Status.UNAVAILABLE
-                        .withDescription("the store of this manager is not open yet; try again")
+                        .withDescription("this manager's store is not open yet; try again")
                         .asException());
         long end = System.nanoTime() + DisasterLimits.RECOVER_WATCH.toNanos();
         while (System.nanoTime() < end) {
@@ -45,12 +46,15 @@ public final class Recovery {
         }
         switch (now.standAlone()) {
             case Quorum.Voted.Done() -> {}
-            case Quorum.Voted.NotLeader() -> throw new IllegalStateException("no leader is asked");
-            case Quorum.Voted.Failed(var why) -> throw refused("this manager cannot go on alone: " + why);
+            case Quorum.Voted.NotLeader() -> throw new IllegalStateException("recovery does not require a leader");
+            case Quorum.Voted.Failed(var why) -> throw refused("this manager cannot become the only manager: " + why);
         }
     }
 
-    /** The log goes on without managers that the state still has: a daemon that ended in between left the rest to do. */
+    /**
+     * Whether the Raft configuration has dropped managers that the cluster state still lists, because the daemon
+     * stopped during a recovery.
+     */
     private boolean isHalfDone(Quorum now) {
         return state.get()
                 .nodes()
@@ -61,14 +65,8 @@ public final class Recovery {
 
     private static String healthy(Quorum now) {
         return now.voters().size() == 1
-                ? "this manager decides alone already: there is nothing to recover"
-                : "a majority of the managers answers, and "
-                        + now.leader()
-                                .map(Peer::node)
-                                .map(node -> node + " leads")
-                                .orElse("one of them leads")
-                        + ": there is nothing to recover. Managers that are gone are taken out with"
-                        + " \"stackctl node demote\" and \"stackctl node rm\"";
+                ? "this manager is already the only manager: there is nothing to recover"
+                : "the swarm has a quorum, and " + now.leader().map(Peer::node).map(node -> node + " is the leader").orElse("one of the managers is the leader") + ": there is nothing to recover. To remove lost managers, use \"stackctl node demote\" and " + "\"stackctl node rm\"";
     }
 
     private static StatusException refused(String sentence) {

@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One call that is passed on to another server, with the pace of the slower side. */
+/** Relays one call to another server, with flow control in both directions. */
 final class Relay<Q, R> extends ServerCall.Listener<Q> {
     private final ServerCall<Q, R> caller;
     private final Metadata headers;
@@ -30,7 +30,9 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
         this.deadline = Context.current().getDeadline();
     }
 
-    /** Nothing was read of the caller until now: the first message is asked for here. */
+    /**
+     * Starts the outgoing call and requests the caller's first message. Nothing is read from the caller before this.
+     */
     synchronized void start(Channel to) {
         if (over.getCount() == 0) {
             return;
@@ -39,7 +41,8 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
         var call = to.newCall(caller.getMethodDescriptor(), options);
         call.start(new Answers(call), headers);
         call.request(1);
-        // Not before: the caller's listener runs elsewhere, and nothing may be asked of a call that has not begun.
+        // Publish the call only after starting it: the caller's listener runs on another thread, and a call cannot be
+        // used before it starts.
         onward = Optional.of(call);
         caller.request(1);
     }
@@ -51,20 +54,20 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
         }
     }
 
-    /** The other server leads no longer: what it was asked may be done or not. */
+    /** Abandons the call because its target is no longer the leader. The request may or may not have been applied. */
     synchronized void abandon() {
         refuse(Status.UNAVAILABLE
-                .withDescription(Replies.unknown("another manager leads by now"))
+                .withDescription(Replies.unknown("the leader has changed"))
                 .asException());
-        onward.ifPresent(call -> call.cancel("it leads no longer", null));
+        onward.ifPresent(call -> call.cancel("the target is no longer the leader", null));
     }
 
-    /** Waits until the call is over. False when it is not in time. */
+    /** Waits for the call to end. Returns false on timeout. */
     boolean awaitEnd(Duration limit) throws InterruptedException {
         return over.await(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Whether this ends it; under the lock. */
+    /** Marks the call as ended, and returns true the first time. The caller must hold the lock. */
     private boolean end() {
         boolean first = over.getCount() > 0;
         over.countDown();
@@ -88,7 +91,7 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
     @Override
     public synchronized void onCancel() {
         var _ = end();
-        onward.ifPresent(call -> call.cancel("the caller gave up", null));
+        onward.ifPresent(call -> call.cancel("the caller canceled the call", null));
     }
 
     @Override
@@ -125,7 +128,10 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
             }
         }
 
-        /** Before the caller may be asked for anything, this says no more than that the call has begun. */
+        /**
+         * Until {@code onward} is set, this callback only signals that the call has started, and nothing may be
+         * requested from the caller.
+         */
         @Override
         public void onReady() {
             if (onward.isPresent()) {

@@ -14,13 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the voters of the log equal to the managers of the state, while this manager leads. It looks at both again and
- * again, so a leader change in the middle of a step costs nothing: the next leader sees the same difference.
+ * Keeps the Raft voters in sync with the managers in the cluster state while this manager is the leader. It compares
+ * the two continuously, so a leader change during a step is harmless: the next leader sees the same difference.
  */
 public final class VoterKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VoterKeeper.class);
 
-    /** Waits for a state after a revision, for a while at the most; returns the newest. */
+    /** Waits a limited time for a state after a revision, and returns the latest state. */
     public interface States {
         ClusterState after(Revision seen) throws InterruptedException;
     }
@@ -55,11 +55,11 @@ public final class VoterKeeper implements AutoCloseable {
                 }
             }
         } catch (InterruptedException _) {
-            // This manager stops.
+            // The manager is stopping.
         }
     }
 
-    /** False when there is nothing to do, or nothing that can be done now. */
+    /** Makes one change to the voters. Returns false if there is nothing to do, or nothing can be done now. */
     private boolean step(ClusterState state) throws InterruptedException {
         var now = quorum.get();
         if (now.isEmpty()) {
@@ -75,7 +75,7 @@ public final class VoterKeeper implements AutoCloseable {
             case VoterPlan.Remove(var voter) ->
                 done("remove " + voter + " from the managers", now.get().remove(voter, LeaderLimits.VOTER_CHANGE));
             case VoterPlan.HandOver() -> {
-                LOG.info("this node is no longer wanted as a manager: another takes the lead");
+                LOG.info("this node is no longer a manager; transferring leadership");
                 now.get().handOver(StoreLimits.HAND_OVER);
                 yield false;
             }
@@ -88,14 +88,14 @@ public final class VoterKeeper implements AutoCloseable {
         if (!done) {
             failed.add(voter);
         }
-        // One that failed before waits for the next look; a first failure lets others have their turn.
+        // After a repeated failure, wait for the next poll. After a first failure, continue with the other voters.
         return done || !again;
     }
 
     private static boolean done(String what, Quorum.Voted voted) {
         switch (voted) {
-            case Quorum.Voted.Done() -> LOG.info("done: {}", what);
-            case Quorum.Voted.NotLeader() -> LOG.info("cannot {}: another manager leads", what);
+            case Quorum.Voted.Done() -> LOG.info("voter change completed: {}", what);
+            case Quorum.Voted.NotLeader() -> LOG.info("cannot {}: another manager is the leader", what);
             case Quorum.Voted.Failed(var why) -> LOG.warn("cannot {} yet: {}", what, why);
         }
         return voted instanceof Quorum.Voted.Done;

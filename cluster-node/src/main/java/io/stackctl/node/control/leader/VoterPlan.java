@@ -10,24 +10,25 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What to change so that the managers of the state are those that vote. One step at a time, as raft does it; the next is
- * computed from what came of it.
+ * The next change that brings the Raft voters in line with the managers in the cluster state. Raft changes one voter at
+ * a time, so each step is computed from the result of the previous step.
  */
 sealed interface VoterPlan {
     record Add(Peer voter) implements VoterPlan {}
 
     record Remove(Peer voter) implements VoterPlan {}
 
-    /** This manager is to be none: another has to take it out. */
+    /** The leader itself must be removed, so it transfers leadership to a manager that can remove it. */
     record HandOver() implements VoterPlan {}
 
     /**
-     * Who goes comes first: a voter of a disk that is gone never votes again, and counts in every majority.
+     * Plans the next step. Removals come first: a voter whose disk is lost never votes again, but still counts toward
+     * the quorum size.
      *
-     * @param voters as they are
-     * @param self the leader, who asks
-     * @param failed newcomers that did not catch up lately; they wait for their turn behind the others
-     * @return empty when the voters are right, or when the state does not know its managers yet
+     * @param voters the current voters
+     * @param self the leader
+     * @param failed new voters that recently failed to catch up; they are tried after the others
+     * @return empty if the voters are correct, or if the state has no managers yet
      */
     static Optional<VoterPlan> next(ClusterState state, List<Peer> voters, Peer self, Set<Peer> failed) {
         var wanted = new TreeSet<>(Comparator.comparing(Peer::toString));
@@ -44,7 +45,8 @@ sealed interface VoterPlan {
         if (gone.isPresent()) {
             return Optional.of(new Remove(gone.get()));
         }
-        // This node may be wanted as another voter than it is now: it becomes that after it was taken out.
+        // A node may be needed in a different incarnation than its current one. It is added again only after it has
+        // been removed.
         var missing = wanted.stream()
                 .filter(peer -> voters.stream().noneMatch(voter -> voter.node().equals(peer.node())))
                 .toList();

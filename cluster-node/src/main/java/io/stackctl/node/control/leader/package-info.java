@@ -1,4 +1,4 @@
-/** Which manager leads, how others pass calls on to it, who votes, and reads that are up to date. */
+/** Leader discovery, request forwarding, Raft voter membership and linearizable reads. */
 @NullMarked
 package io.stackctl.node.control.leader;
 

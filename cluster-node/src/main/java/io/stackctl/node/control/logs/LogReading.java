@@ -35,11 +35,11 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 
 /*
- * Whoever follows keeps all nodes, however often their sessions or engines break: what a node was asked for and does not
- * send any more is asked for again, from the last line that was passed on. That is done when all that came of it was passed
- * on: a machine that died may never say again why.
+ * When following, no node is ever dropped, however often its session or engine fails: an interrupted stream is
+ * requested again, starting at the last forwarded line. That happens once all lines received from the stream have been
+ * forwarded, because a crashed node may never report why the stream ended.
  */
-/** The lines of one request, from all nodes that were asked, in the order of their times. For one thread. */
+/** Merges the log lines of one request from all nodes in timestamp order. Not thread-safe. */
 final class LogReading implements AutoCloseable {
     private final AgentService agents;
     private final LogBroker broker;
@@ -49,30 +49,34 @@ final class LogReading implements AutoCloseable {
     private final LogMarks marks;
     private final Instant askedAt = Instant.now();
     private final List<Asked> asked = new ArrayList<>();
-    /** Those that send no more, and may have sent what was not passed on yet. */
+    /** Streams that have ended but may still have lines to forward. */
     private final List<Asked> left = new ArrayList<>();
 
     private final SortedSet<TaskKey> known = new TreeSet<>();
-    /** Those that were there when the reading began. */
+    /** The tasks that existed when the request began. */
     private final SortedSet<TaskKey> first = new TreeSet<>();
 
     private final SortedSet<NodeId> missed = new TreeSet<>();
-    /** How often the way to a node broke before it had sent all. */
+    /** How often the connection to each node was lost before the node had sent all lines. */
     private final SortedMap<NodeId, Integer> cuts = new TreeMap<>();
-    /** Nodes that are up and not here: after a change of leader they need a moment to come. */
+    /** Nodes that are up but not connected. After a leader change they need a moment to reconnect. */
     private final SortedMap<NodeId, Awaited> awaited = new TreeMap<>();
 
     private final ConcurrentLinkedQueue<String> warnings = new ConcurrentLinkedQueue<>();
     private boolean begun;
     private long lookedAt = System.nanoTime();
 
-    /** What each node could not send, as it was told last: an engine that refuses does so each time. */
+    /** The last error reported for each node, to avoid repeating it: an engine that fails does so on every retry. */
     private final ConcurrentMap<NodeId, String> problems = new ConcurrentHashMap<>();
 
-    /** {@code source}: holds the place of the node's lines among those of the others. */
+    /**
+     * A node that has not connected yet.
+     *
+     * @param source reserves the node's place in the merge
+     */
     private record Awaited(int source, long since) {}
 
-    /** What one node was asked for. */
+    /** A log request sent to one node. */
     private final class Asked implements LogBroker.Taker {
         private final NodeId node;
         private final String hostname;
@@ -81,7 +85,7 @@ final class LogReading implements AutoCloseable {
         private final List<TaskKey> tasks;
         private final int source = lines.open();
         private volatile boolean ended;
-        /** Its stream broke: what was not passed on is asked for again. */
+        /** Whether the stream broke. Lines that were not forwarded are requested again. */
         private volatile boolean cut;
 
         Asked(NodeId node, String hostname, AgentSession session, LogRequest request, List<TaskKey> tasks) {
@@ -116,7 +120,11 @@ final class LogReading implements AutoCloseable {
         }
     }
 
-    /** {@code read}: how far the client came before. */
+    /**
+     * Creates the reader.
+     *
+     * @param read the positions that the client has already read up to
+     */
     LogReading(AgentService agents, LogBroker broker, Ids ids, LogOptions options, List<LogMark> read) {
         this.agents = agents;
         this.broker = broker;
@@ -127,7 +135,7 @@ final class LogReading implements AutoCloseable {
                 LogLimits.LINES_WAITING, options.getFollow() ? Optional.of(LogLimits.ORDER) : Optional.empty());
     }
 
-    /** Asks the nodes of those tasks that have a container and are not asked for. */
+    /** Requests logs for the tasks that have a container and have not been requested yet. */
     void ask(ClusterState state, List<Task> tasks) throws InterruptedException {
         var byNode = new TreeMap<NodeId, List<Task>>();
         for (var task : tasks) {
@@ -136,7 +144,7 @@ final class LogReading implements AutoCloseable {
                         .add(task);
             }
         }
-        // Every source is there before the first line is read: it may not be the earliest.
+        // Open every source before reading the first line, which may not be the earliest.
         var next = new ArrayList<Asked>();
         byNode.forEach((node, its) -> agents.session(node)
                 .ifPresentOrElse(session -> next.addAll(open(state, node, session, its)), () -> await(state, node)));
@@ -169,14 +177,14 @@ final class LogReading implements AutoCloseable {
         }
     }
 
-    /** Some nodes may come yet, or come again. */
+    /** Whether some nodes may still connect or reconnect. */
     boolean awaits() {
         return !missed.containsAll(awaited.keySet())
                 || !left.isEmpty()
                 || asked.stream().anyMatch(one -> one.cut);
     }
 
-    /** How long to wait for a line before looking who is there. */
+    /** How long to wait for a line before checking the node sessions. */
     Duration pause() {
         return awaits() ? LogLimits.POLL : Limits.HEARTBEAT;
     }
@@ -203,7 +211,7 @@ final class LogReading implements AutoCloseable {
         return opened;
     }
 
-    /** Of a task that came while we follow, everything is news. */
+    /** For a task that started while following, request the entire log. */
     private LogOptions wanted(TaskKey task) {
         if (!begun) {
             return options;
@@ -217,13 +225,15 @@ final class LogReading implements AutoCloseable {
         return System.nanoTime() - lookedAt > pause().toNanos();
     }
 
-    /** Waits no longer for nodes whose sessions are over, nor for what ended before its task did. */
+    /**
+     * Drops the streams of nodes whose sessions have ended, and streams that ended while their task is still running.
+     */
     void look(ClusterState state) {
         lookedAt = System.nanoTime();
         for (var one : List.copyOf(asked)) {
             var session = agents.session(one.node);
             boolean lost = !session.equals(Optional.of(one.session));
-            // What a lost node has sent may still be coming in; there is nobody to ask for it again before it is back.
+            // Lines from a lost node may still be arriving, and they cannot be requested again until the node is back.
             boolean over = options.getFollow()
                     ? (lost && session.isPresent())
                             || (one.ended && (lost || one.tasks.stream().anyMatch(task -> runs(state, task))))
@@ -235,7 +245,7 @@ final class LogReading implements AutoCloseable {
         for (var one : List.copyOf(left)) {
             if (!lines.isOpen(one.source)) {
                 left.remove(one);
-                // Whatever lives on, or comes back, is asked for anew.
+                // Tasks that are still running, or whose node returns, are requested again.
                 known.removeAll(one.tasks);
             }
         }
@@ -259,7 +269,7 @@ final class LogReading implements AutoCloseable {
         }
     }
 
-    /** One line for each node, however many tasks it has. */
+    /** Warns once per node, however many tasks it has. */
     private void miss(ClusterState state, NodeId node) {
         if (missed.add(node)) {
             warnings.add("node " + hostname(state, node) + " is not available");
@@ -270,7 +280,7 @@ final class LogReading implements AutoCloseable {
         return state.nodes().get(id).map(node -> node.description().hostname()).orElse(id.value());
     }
 
-    /** The next line, or a warning; empty when there is none in time, or one that was read before. */
+    /** Returns the next line or warning. Returns empty on timeout, or if the line was already read. */
     Optional<LogLine> next(Duration limit) throws InterruptedException {
         var warning = Optional.ofNullable(warnings.poll());
         if (warning.isEmpty() && lines.over() && (options.getFollow() || awaits())) {
@@ -281,7 +291,7 @@ final class LogReading implements AutoCloseable {
                 : lines.next(limit).filter(marks::take);
     }
 
-    /** All was read. */
+    /** Whether all lines have been read. */
     boolean over() {
         return lines.over() && warnings.isEmpty() && !awaits();
     }

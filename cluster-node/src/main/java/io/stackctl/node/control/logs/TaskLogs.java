@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/** Serves one client's request for logs: finds the tasks, has their nodes asked, and passes on what they send. */
+/** Serves one client's log request: finds the tasks, requests the logs from their nodes, and forwards the lines. */
 public final class TaskLogs {
     private final Publisher publisher;
     private final AgentService agents;
@@ -30,7 +30,11 @@ public final class TaskLogs {
     private final Ids ids;
     private final Supplier<OptionalLong> leadership;
 
-    /** {@code leadership}: the term in which this manager leads; only a leader has the sessions of nodes. */
+    /**
+     * Creates the log service.
+     *
+     * @param leadership the term in which this manager is the leader; only the leader has node sessions
+     */
     public TaskLogs(
             Publisher publisher, AgentService agents, LogBroker broker, Ids ids, Supplier<OptionalLong> leadership) {
         this.leadership = leadership;
@@ -40,7 +44,7 @@ public final class TaskLogs {
         this.ids = ids;
     }
 
-    /** Runs until the lines have ended or the client has gone. What cannot be had is told in a line of its own. */
+    /** Runs until the logs end or the client disconnects. Unavailable logs are reported as warning lines. */
     public void serve(LogsRequest request, Outbox<LogLine> client) {
         var term = leadership.get();
         try (var reading = new LogReading(agents, broker, ids, request.getOptions(), request.getReadList())) {
@@ -68,7 +72,7 @@ public final class TaskLogs {
         }
     }
 
-    /** However long the client takes: somebody may read page by page. */
+    /** Waits as long as the client needs: the user may be reading in a pager. */
     private void pass(LogLine line, Outbox<LogLine> client, OptionalLong term)
             throws StatusException, InterruptedException {
         while (!client.send(line, Limits.SEND_WAIT) && !client.over()) {
@@ -76,16 +80,18 @@ public final class TaskLogs {
         }
     }
 
-    /** Nodes leave a manager that leads no longer: the client has to go on elsewhere, and knows from where. */
+    /**
+     * Nodes disconnect from a former leader, so the client must resume on the new leader. It tracks its own position.
+     */
     private void requireLead(OptionalLong term) throws StatusException {
         if (term.isEmpty() || !leadership.get().equals(term)) {
             throw Status.UNAVAILABLE
-                    .withDescription("this manager leads no longer: ask again")
+                    .withDescription("this manager is no longer the leader; try again")
                     .asException();
         }
     }
 
-    /** Nodes may have gone; whoever follows is shown tasks that came. */
+    /** Checks for lost nodes and, when following, for new tasks. */
     private void look(LogsRequest request, LogReading reading) throws InterruptedException {
         var state = publisher.state();
         boolean more = request.getOptions().getFollow() || reading.awaits();
@@ -94,12 +100,12 @@ public final class TaskLogs {
             try {
                 reading.ask(state, targets(state, request));
             } catch (StatusException gone) {
-                // What was asked for is not there any more; the lines of its last tasks may still come.
+                // The target was removed, but lines from its last tasks may still arrive.
             }
         }
     }
 
-    /** Tasks that the request means. */
+    /** Returns the tasks that the request selects. */
     private static List<Task> targets(ClusterState state, LogsRequest request) throws StatusException {
         if (!request.getStack().isEmpty()) {
             var stack = StackPhase.find(state, request.getStack(), true)

@@ -1,4 +1,4 @@
-/** Logs of tasks, from the agents to a client. */
+/** Relays task logs from the agents to a client. */
 @NullMarked
 package io.stackctl.node.control.logs;
 

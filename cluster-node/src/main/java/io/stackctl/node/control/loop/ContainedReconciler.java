@@ -42,7 +42,11 @@ final class ContainedReconciler {
         this.reconciler = reconcilers.get();
     }
 
-    /** @throws IllegalStateException if the tick fails without any workload */
+    /**
+     * Runs one tick, skipping quarantined workloads.
+     *
+     * @throws IllegalStateException if the tick fails even with every workload skipped
+     */
     Tick tick(ClusterState state, Observed observed) {
         retry(state, observed);
         var skipped = quarantines.workloads();
@@ -88,7 +92,7 @@ final class ContainedReconciler {
         return lastTrial;
     }
 
-    /** A bug may depend on something that passes, such as a node that is down. */
+    /** Retries quarantined workloads, because a bug may depend on a temporary condition such as a node that is down. */
     private void retry(ClusterState state, Observed observed) {
         if (retries.isEmpty()) {
             return;

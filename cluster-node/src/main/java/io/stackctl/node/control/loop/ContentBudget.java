@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How much all secrets and configs of the cluster may hold together. Each manager has them in memory, and twice for a
- * moment when it reads a snapshot: without a bound one more would end every manager that has less memory than the leader,
- * and again at each start. So the smallest manager counts.
+ * Limits the total size of the cluster's secrets and configs. Every manager holds them in memory, and briefly holds two
+ * copies while it reads a snapshot. Without a limit, one more secret could crash every manager that has less memory
+ * than the leader, again on every restart. The manager with the smallest heap therefore sets the limit.
  *
- * @param bytes of content that the manager which leads has room for
+ * @param bytes the total size that the leader can hold
  */
 public record ContentBudget(long bytes) {
     private static final int PART_OF_HEAP = 4;
     private static final long MEBIBYTE = 1 << 20;
     private static final String MORE_MEMORY = "more memory (STACKD_JAVA_OPTIONS=-Xmx...)";
 
-    /** What this manager has room for. */
+    /** Returns the budget for this process's heap. */
     static ContentBudget ofThisProcess() {
         return new ContentBudget(room(Runtime.getRuntime().maxMemory()));
     }
@@ -28,7 +28,7 @@ public record ContentBudget(long bytes) {
         return heapBytes / PART_OF_HEAP;
     }
 
-    /** Why the changes cannot be: they bring content for which there is no room. */
+    /** Returns a refusal if the changes would exceed the budget. */
     Optional<Refusal> refusal(ClusterState state, List<Change> changes) {
         long added = changes.stream().mapToLong(ContentBudget::size).sum();
         if (added == 0) {
@@ -40,24 +40,24 @@ public record ContentBudget(long bytes) {
         if (wanted <= room) {
             return Optional.empty();
         }
-        var who = smallest.map(manager -> "its manager " + manager.hostname() + " has")
-                .orElse("its managers have");
+        var who = smallest.map(manager -> "manager " + manager.hostname() + " has")
+                .orElse("the managers have");
         var whom =
                 smallest.map(manager -> "the daemon on " + manager.hostname()).orElse("the managers");
         return Optional.of(Refusal.of(
                 Refusal.Kind.INVALID,
-                "the secrets and configs of the swarm would take " + wanted / MEBIBYTE + " MiB, and " + who
-                        + " room for " + room / MEBIBYTE + " MiB: remove some that nothing uses, or give " + whom + " "
-                        + MORE_MEMORY));
+                "the swarm's secrets and configs would use " + wanted / MEBIBYTE + " MiB, but " + who + " room for only " + room / MEBIBYTE + " MiB: remove unused secrets or configs, or give " + whom + " " + MORE_MEMORY));
     }
 
-    /** Why a machine cannot be a manager: it would end of what the others hold. */
+    /**
+     * Returns why a node cannot become a manager if it would run out of memory holding the existing secrets and
+     * configs.
+     */
     public static Optional<String> tooSmall(ClusterState state, Node.Description machine) {
         long held = held(state);
         return machine.heapBytes() <= 0 || held <= room(machine.heapBytes())
                 ? Optional.empty()
-                : Optional.of("the secrets and configs of the swarm take " + held / MEBIBYTE + " MiB, and "
-                        + machine.hostname() + " has room for " + room(machine.heapBytes()) / MEBIBYTE
+                : Optional.of("the swarm's secrets and configs use " + held / MEBIBYTE + " MiB, but " + machine.hostname() + " has room for only " + room(machine.heapBytes()) / MEBIBYTE
                         + " MiB: give its daemon " + MORE_MEMORY + " before it becomes a manager");
     }
 

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one writer of the cluster's state. Everything that happens comes as a message into one bounded queue; a thread
- * takes what waits, a turn at a time, while this manager leads. While it does not, requests are answered so, and the
- * rest is dropped: agents say it again to whoever leads next.
+ * The only writer of the cluster state. All input arrives as messages in one bounded queue. While this manager is the
+ * leader, one thread processes the queued messages in batches called turns. On a follower, requests get a not-leader
+ * response and other messages are dropped; agents resend them to the next leader.
  */
 public final class ControlLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
@@ -49,8 +49,10 @@ public final class ControlLoop implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param reconcilers makes one for each leadership
-     * @param fatal hears of a fault of ours; the process must end
+     * Creates the loop without starting it.
+     *
+     * @param reconcilers creates a reconciler for each term as leader
+     * @param fatal called on an internal error; must terminate the process
      */
     public ControlLoop(
             Store store,
@@ -84,7 +86,7 @@ public final class ControlLoop implements AutoCloseable {
 
     public void start() {
         if (inSafeMode()) {
-            LOG.warn("safe mode: while this manager leads, it serves reads, backups and rm, and reconciles nothing");
+            LOG.warn("safe mode: as the leader, this manager only serves reads, backups and rm, and does not reconcile");
         }
         thread.start();
     }
@@ -97,54 +99,57 @@ public final class ControlLoop implements AutoCloseable {
         return safeMode.isPresent();
     }
 
-    /** Ends the process after a bug that cannot be contained. */
+    /** Terminates the process after a bug that cannot be contained. */
     void fail(Throwable cause) {
         fatal.accept(cause);
     }
 
-    /** Causes a turn. If the queue is full, one follows anyway. */
+    /** Triggers a turn. If the queue is full, a turn follows anyway. */
     private void wake() {
         var _ = queue.offer(new Message.Fence(() -> {}));
     }
 
-    /** Whether this manager leads, as far as it knows. */
+    /** Whether this manager believes that it is the leader. */
     public boolean leading() {
         return term.isPresent();
     }
 
-    /** The term in which this manager leads; empty while it does not, as far as it knows. */
+    /** Returns the term in which this manager is the leader, or empty if it believes that it is not. */
     public OptionalLong leadership() {
         return term;
     }
 
-    /** How long each turn took. */
+    /** The histogram of turn durations. */
     public Durations.Counted turnTimes() {
         return turns.counted();
     }
 
-    /** How long the log took for each transaction. */
+    /** The histogram of Raft commit durations. */
     public Durations.Counted writeTimes() {
         return writes.counted();
     }
 
-    /** Messages that wait. */
+    /** The number of queued messages. */
     public int waiting() {
         return queue.size();
     }
 
-    /** Waits until this manager leads. */
+    /** Waits until this manager is the leader. */
     public boolean awaitLeading(Duration limit) throws InterruptedException {
         try {
             elected.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             return leading();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("an election is never exceptional", e);
+            throw new IllegalStateException("the election future never completes exceptionally", e);
         }
         return leading();
     }
 
-    /** Hands a request in and waits for a place in the queue; the outcome comes when its turn was applied. */
+    /**
+     * Submits a request, waiting for space in the queue. The outcome completes when the request's turn has been
+     * applied.
+     */
     public <T> CompletableFuture<Outcome<T>> ask(Request<T> request) throws InterruptedException {
         var outcome = new CompletableFuture<Outcome<T>>();
         if (closed
@@ -156,8 +161,8 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     /**
-     * Hands a request to the next lead of this manager. A lead that is just ending turns it away, or leaves its outcome open: then
-     * it is handed in again, which does nothing twice.
+     * Submits a request once this manager is the leader. If a term that is just ending rejects the request or leaves
+     * its outcome unknown, the request is submitted again, which is idempotent.
      */
     public <T> CompletableFuture<Outcome<T>> askOnceLeading(Request<T> request, Duration limit)
             throws InterruptedException {
@@ -180,16 +185,19 @@ public final class ControlLoop implements AutoCloseable {
         } catch (TimeoutException late) {
             return false;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("an outcome is never exceptional", e);
+            throw new IllegalStateException("an outcome future never completes exceptionally", e);
         }
     }
 
-    /** Hands a message in and waits for a place in the queue. */
+    /** Submits a message, waiting for space in the queue. */
     public void tell(Message message) throws InterruptedException {
         queue.put(message);
     }
 
-    /** Waits until what was told before is done, or the time is over; not at all while this manager does not lead. */
+    /**
+     * Waits until all previously submitted messages are processed, or until the timeout. Returns immediately on a
+     * follower.
+     */
     public void settle(Duration limit) {
         var done = new CompletableFuture<Void>();
         if (!leading() || !queue.offer(new Message.Fence(() -> done.complete(null)))) {
@@ -198,9 +206,9 @@ public final class ControlLoop implements AutoCloseable {
         try {
             done.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            // It was a favour to the next leader.
+            // Best effort: flushing only helps the next leader.
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a fence is never exceptional", e);
+            throw new IllegalStateException("a fence future never completes exceptionally", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -211,7 +219,7 @@ public final class ControlLoop implements AutoCloseable {
         closed = true;
         thread.interrupt();
         try {
-            // A daemon whose agent could not start ends before its loop has begun.
+            // If the agent fails to start, the daemon closes the loop before starting it.
             if (thread.getState() != Thread.State.NEW) {
                 thread.join(Limits.CLOSE_WAIT);
             }
@@ -297,12 +305,12 @@ public final class ControlLoop implements AutoCloseable {
         }
     }
 
-    /** What waits, at least one message unless the time has come. */
+    /** Returns the queued messages. Waits for at least one, unless the wake-up time arrives first. */
     private List<Message> next(Leadership leadership, Optional<Instant> wakeAt) throws InterruptedException {
         var batch = new ArrayList<Message>();
         var first =
                 wakeAt.isEmpty() ? queue.take() : queue.poll(waiting(leadership, wakeAt.get()), TimeUnit.NANOSECONDS);
-        // What comes after the end of a leadership, the start of the next one first of all, is not this one's.
+        // Messages after the end of a term, in particular the start of the next term, must not join this batch.
         var message = first;
         while (message != null) {
             batch.add(message);

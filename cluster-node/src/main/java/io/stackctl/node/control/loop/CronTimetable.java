@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 
-/** Cron expressions as crontabs have them, in the time zones that Java knows. */
+/** Evaluates crontab-style cron expressions in the time zones that Java supports. */
 public final class CronTimetable implements Timetable {
     @Override
     public Optional<Instant> next(Schedule schedule, Instant after) {
@@ -20,7 +20,7 @@ public final class CronTimetable implements Timetable {
         }
     }
 
-    /** Why nothing can run by it; empty when something can. */
+    /** Returns why the schedule is invalid, or empty if it is valid. */
     public static Optional<String> problem(Schedule schedule) {
         try {
             var _ = CronExpression.parse(schedule.cron());

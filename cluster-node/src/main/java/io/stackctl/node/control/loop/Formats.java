@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which format the log is written in: the highest that every manager has said to read. So managers of two versions live
- * side by side while a cluster is upgraded, and the first entry of a new format comes after the last old manager. It
- * never goes back.
+ * Selects the Raft log format: the highest format that every manager reports it can read. Managers of two versions can
+ * therefore coexist during an upgrade, and a new format is first written after the last old manager is gone. The format
+ * never decreases.
  */
 public final class Formats {
     private Formats() {}
 
-    /** What every manager reads, when that is more than the cluster writes. */
+    /** Returns the change that raises the format, if every manager can read a higher format than the current one. */
     static List<Change> changes(ClusterState state) {
         int readable = state.nodes()
                 .values()
@@ -28,13 +28,12 @@ public final class Formats {
                 : List.of(new Change.PutSettings(settings.withFormat(readable)));
     }
 
-    /** Why a node cannot be a manager; empty when it can. */
+    /** Returns why a node is too old to become a manager, or empty if it is not. */
     public static Optional<String> tooOld(ClusterState state, Node node) {
         int written = state.settings().format();
         int reads = node.description().formats();
         return reads >= written
                 ? Optional.empty()
-                : Optional.of("node " + node.id() + " reads logs up to format " + reads + ", and this cluster writes "
-                        + written + ": upgrade its daemon first");
+                : Optional.of("node " + node.id() + " supports Raft log formats up to " + reads + ", but this cluster uses format " + written + ": upgrade its daemon first");
     }
 }

@@ -7,18 +7,18 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the latest comparisons by the very objects that were compared: nodes that follow at about the same pace are told of a change for
- * the price of one.
+ * Caches recent comparisons by object identity, so that nodes at about the same revision share the cost of computing a
+ * change.
  */
 final class LatestComparisons implements Comparisons {
-    /** Enough for some revisions of some networks; what is remembered keeps old lists in memory. */
+    /** Enough for a few revisions of a few networks. Each cache entry keeps old lists in memory. */
     private static final int MOST = 32;
 
     private final Map<Compared, Object> latest = new LinkedHashMap<>();
 
     private record Compared(Object before, Object after, Object difference) {
         @Override
-        @SuppressWarnings("ReferenceEquality") // Whether they are equal is what a comparison costs.
+        @SuppressWarnings("ReferenceEquality") // Testing equality would cost as much as the comparison itself.
         public boolean equals(@Nullable Object other) {
             return other instanceof Compared that
                     && before == that.before
@@ -32,9 +32,9 @@ final class LatestComparisons implements Comparisons {
         }
     }
 
-    /** Two that ask at once may both compare: nobody waits for another. */
+    /** Concurrent callers may both compute the comparison; neither waits for the other. */
     @Override
-    @SuppressWarnings("unchecked") // The same function gave it.
+    @SuppressWarnings("unchecked") // The cached value came from the same function.
     public <T, D> D between(T before, T after, BiFunction<T, T, D> difference) {
         var compared = new Compared(before, after, difference);
         var known = find(compared);

@@ -6,8 +6,9 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * The time of one leadership: starts at the later of the wall clock and the last transaction, then follows a clock that
- * nobody sets. So the cluster's time never goes back, whatever happens to a wall clock or a leader.
+ * The clock of one leader term. It starts at the later of the wall clock and the last transaction's time, then follows
+ * a monotonic clock. Cluster time therefore never goes backward, even if a wall clock is adjusted or the leader
+ * changes.
  */
 final class LeaderClock {
     private final Instant origin;

@@ -29,16 +29,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * One turn: take what waits, compute one transaction on the state that the last one left, propose it, wait for its
- * fate, tell everybody. There is never a second proposal in flight, so no change is ever computed from a guess.
- *
- * A refused transaction (it could not be read back, or is too large) must not stand in the way of the others: what it
- * came from is taken again in halves, without what the leader itself had to add. So a message that the log does not take
- * is found, and costs whoever sent it: a request is answered so, and the word of a node is dropped. If the reconciler's
- * own changes are refused, their workload is quarantined. Any other refusal without a message ends the process, which would
- * otherwise propose the same transaction forever.
+ * A turn takes the queued messages, computes one transaction from the state that the previous turn left, proposes it,
+ * waits for the result and notifies the waiters. Only one proposal is ever in flight, so no change is computed from
+ * speculative state. A rejected transaction (unreadable or too large) must not block other work, so its messages are
+ * retried in halves, without the leader's own changes. This isolates the message that the Raft log rejects, and only
+ * that message fails: a request gets an error, and a node's report is dropped. If the reconciler's own changes are
+ * rejected, their workload is quarantined. Any other rejection that involves no message terminates the process, which
+ * would otherwise propose the same transaction forever.
  */
-/** What this manager does while it leads, from one election to the next. Used by the loop's thread alone. */
+/** This manager's work during one term as leader. Used only by the control loop's thread. */
 final class Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
@@ -55,12 +54,16 @@ final class Leadership {
     private final Durations writes;
 
     private final SmallerTurns parts = new SmallerTurns();
-    /** After a refused turn the leader's own part of it goes alone. */
+    /** After a rejected turn, the leader's own changes are proposed separately. */
     private boolean apart;
 
     private boolean lost;
 
-    /** {@code writes}: hears how long the log takes. */
+    /**
+     * Starts a term.
+     *
+     * @param writes records the duration of each Raft commit
+     */
     Leadership(
             Store store,
             long term,
@@ -83,7 +86,7 @@ final class Leadership {
         this.lag = new NodeLag(liveness::applied);
     }
 
-    /** A proposal failed for good, or its fate is unknown: nothing more may be proposed in this term. */
+    /** Whether a proposal failed permanently or its result is unknown. Nothing more may be proposed in this term. */
     boolean lost() {
         return lost;
     }
@@ -93,9 +96,9 @@ final class Leadership {
     }
 
     /**
-     * Works off the messages and looks at the state once. Not while a turn before is {@link #unfinished}.
+     * Processes the messages and reconciles once. Must not be called while a previous turn is {@link #unfinished}.
      *
-     * @return when to take the next turn without a message; empty for never
+     * @return when to run the next turn if no message arrives; empty for never
      */
     Optional<Instant> take(List<Message> messages) throws InterruptedException {
         var turn = turn(messages);
@@ -116,12 +119,12 @@ final class Leadership {
         return turn.size() > brought ? Optional.of(clock.now()) : nextLook(tick);
     }
 
-    /** Something of a turn is left, and comes before everything else. */
+    /** Whether part of a turn remains, which must be processed before anything else. */
     boolean unfinished() {
         return apart || !parts.isEmpty();
     }
 
-    /** Takes one part of what is left. */
+    /** Processes one remaining part of a turn. */
     void goOn() throws InterruptedException {
         if (!parts.isEmpty()) {
             var messages = parts.next();
@@ -167,7 +170,7 @@ final class Leadership {
             return bug;
         }
         var refused = settle(turn);
-        refused.ifPresent(why -> LOG.warn("the log refuses changes of the reconciler: {}", why));
+        refused.ifPresent(why -> LOG.warn("the Raft log rejected the reconciler's changes: {}", why));
         return refused.map(_ -> Bug.described("the Raft log rejected the reconciler's changes"));
     }
 
@@ -189,7 +192,7 @@ final class Leadership {
         }
     }
 
-    /** What nobody will take any more, since this leadership is over. */
+    /** Returns the messages that remain unprocessed at the end of this term. */
     List<Message> leftOver() {
         return parts.drain();
     }
@@ -204,13 +207,13 @@ final class Leadership {
         if (safeMode) {
             return;
         }
-        turn.add("every manager reads a newer format of the log", Formats.changes(turn.draft()));
-        turn.add("a node can be passed on to", TransitAddresses.changes(turn.draft()));
+        turn.add("all managers support a newer log format", Formats.changes(turn.draft()));
+        turn.add("assign transit addresses", TransitAddresses.changes(turn.draft()));
         turn.add("liveness", liveness.changes(turn.draft(), clock.now()));
         turn.add(
-                "a node is behind, or has caught up",
+                "node sync status changed",
                 lag.changes(turn.draft(), clock.now(), NodeLimits.CHANGED_PER_TURN));
-        turn.add("the new root is in place", RootRotation.finish(turn.draft()));
+        turn.add("root rotation completed", RootRotation.finish(turn.draft()));
     }
 
     private Optional<Instant> nextLook(Tick tick) {
@@ -259,13 +262,13 @@ final class Leadership {
             case Message.Parted(var node, var session, var back, var silence) ->
                 liveness.parted(node, session, back, clock.now().minus(silence))
                         .ifPresent(backBy -> turn.add(
-                                "node " + node + " stops",
+                                "node " + node + " is stopping",
                                 NodeReports.stopped(turn.draft(), node, backBy, clock.now())));
             case Message.Fence(var reached) -> turn.whenDone((_, _) -> reached.run());
             case Message.Probed(var node, var answer) -> liveness.probed(node, answer, clock.now());
             case Message.Followed(var node, var revision) -> liveness.followed(node, revision);
             case Message.LeaderStarted _, Message.LeaderStopped _ ->
-                throw new IllegalStateException("leadership is the loop's matter");
+                throw new IllegalStateException("leader changes must be handled by the control loop");
         }
     }
 
@@ -281,7 +284,7 @@ final class Leadership {
 
     private <T> void plan(Message.Ask<T> ask, Turn turn) {
         if (ask.outcome().isDone()) {
-            // Of a refused turn, in which it had its answer already.
+            // The request already got its response in a turn that was then rejected.
             return;
         }
         var request = ask.request();
@@ -291,7 +294,7 @@ final class Leadership {
             return;
         }
         if (turn.answers(request.id())) {
-            // The same request twice in one turn: the second hears what the first did, once it is done.
+            // A duplicate request in the same turn gets the first request's response once that has been applied.
             parts.addLast(ask);
             return;
         }
@@ -301,14 +304,14 @@ final class Leadership {
     private void settleOwn(Turn turn) throws InterruptedException {
         var refused = settle(turn);
         if (refused.isPresent()) {
-            throw new IllegalStateException("the leader made a transaction that the log refuses: " + refused.get());
+            throw new IllegalStateException("the Raft log rejected the leader's own transaction: " + refused.get());
         }
     }
 
-    /** Puts the turn into the log; why the log refuses it, when it does. */
+    /** Proposes the turn to the Raft log. Returns the reason if the log rejects it. */
     private Optional<String> settle(Turn turn) throws InterruptedException {
         if (turn.isEmpty()) {
-            // Nothing was news: what was asked of this turn is true already.
+            // No changes: the state already satisfies everything in this turn.
             turn.applied(store.state().revision());
             return Optional.empty();
         }
@@ -326,14 +329,14 @@ final class Leadership {
             }
             case Proposed.Stale(var expected, var actual) ->
                 lose(turn, "another leader wrote revision " + actual + " where " + expected + " was expected");
-            case Proposed.NotLeader() -> lose(turn, "this manager no longer leads");
+            case Proposed.NotLeader() -> lose(turn, "this manager is no longer the leader");
             case Proposed.Unknown(var why) -> lose(turn, why);
         }
         return Optional.empty();
     }
 
     private void lose(Turn turn, String why) {
-        LOG.warn("stops leading in term {}: {}", term, why);
+        LOG.warn("stepping down as leader in term {}: {}", term, why);
         lost = true;
         turn.unknown(why);
     }
@@ -344,12 +347,12 @@ final class Leadership {
 
     private static void refuse(Message message, String why) {
         if (message instanceof Message.Ask<?> ask) {
-            LOG.warn("refused: {}: {}", ask.request().reason(), why);
+            LOG.warn("the Raft log rejected the request \"{}\": {}", ask.request().reason(), why);
             RequestPlanner.refuse(ask, Refusal.of(Refusal.Kind.INVALID, why));
             return;
         }
         if (message instanceof Message.OfNode said) {
-            LOG.warn("something that node {} said is dropped, for the log refuses it: {}", said.node(), why);
+            LOG.warn("dropping a report from node {} because the Raft log rejected it: {}", said.node(), why);
         }
         if (message instanceof Message.Reported reported) {
             reported.taken().run();

@@ -2,25 +2,25 @@ package io.stackctl.node.control.loop;
 
 import java.time.Duration;
 
-/** Bounds of the queue of the one writer, and of its patience. */
+/** Queue limits and timeouts of the control loop. */
 public final class LoopLimits {
     private LoopLimits() {}
 
-    /** Messages that wait for the control loop; whoever brings one more waits. */
+    /** Capacity of the control loop's queue. Senders block while it is full. */
     public static final int CONTROL_QUEUE = 4096;
 
-    /** Messages that one turn takes, and so one transaction answers. */
+    /** Maximum messages per turn, and therefore per transaction. */
     public static final int MESSAGES_PER_TURN = 1024;
 
-    /** How long a request waits for a place in the queue before it is turned away. */
+    /** How long a request waits for space in the queue before it is rejected. */
     public static final Duration QUEUE_WAIT = Duration.ofSeconds(5);
 
-    /** How long a client's request may take until its outcome is called unknown. */
+    /** How long a client's request may take before its outcome is reported as unknown. */
     public static final Duration REQUEST_WAIT = Duration.ofSeconds(30);
 
-    /** How long a node whose port is refused, and whose host so lives, is given for its daemon to come back. */
+    /** How long to wait for a daemon to return when its port refuses connections, which shows that the host is up. */
     public static final Duration DAEMON_GRACE = Duration.ofSeconds(30);
 
-    /** How long the probe of a node's port may take before the host counts as silent. */
+    /** How long a probe of a node's port may take before the host counts as unreachable. */
     public static final Duration PROBE = Duration.ofSeconds(1);
 }

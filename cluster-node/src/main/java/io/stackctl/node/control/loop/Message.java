@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/** What reaches the control loop. Everything that happens outside of it comes as one of these, in one queue. */
+/** Input to the control loop. Every external event arrives as one of these messages, through a single queue. */
 public sealed interface Message {
-    /** What came of a node. */
+    /** A message about a node. */
     sealed interface OfNode extends Message {
         NodeId node();
     }
 
     record Ask<T>(Request<T> request, CompletableFuture<Outcome<T>> outcome) implements Message {}
 
-    /** The latest status of tasks on a node; {@code taken} runs when they are in the state, or count for nothing. */
+    /** The latest statuses of a node's tasks. {@code taken} runs once they have been committed or discarded. */
     record Reported(NodeId node, SortedMap<TaskKey, Status> statuses, Runnable taken) implements OfNode {
         public Reported {
             statuses = io.stackctl.spec.Immutable.sorted((Map<TaskKey, Status>) statuses);
@@ -28,32 +28,33 @@ public sealed interface Message {
     }
 
     /**
-     * A node's session is open, and this is what the node says of itself.
+     * A node has opened a session and described itself.
      *
-     * @param session counts the sessions with this manager: a later one has the greater number
+     * @param session the session's sequence number on this manager; later sessions have higher numbers
      */
     record Joined(NodeId node, long session, Node.Description description, String address) implements OfNode {}
 
     record Described(NodeId node, Node.Description description) implements OfNode {}
 
-    /** The certificate of a node leads to the root of that digest, and the node believes it. */
+    /** A node's certificate chains to the root certificate with this digest, and the node trusts that root. */
     record Certified(NodeId node, String root) implements OfNode {}
 
     /**
-     * A node's session is over. It may have another one by now.
+     * A node's session has ended. The node may already have opened another.
      *
-     * @param back within what time the daemon will be back, when it stopped on purpose; none means that the node leaves
-     * @param silence how long nothing was heard of it before
+     * @param back after a deliberate stop, the time within which the daemon will return; zero means that the node is
+     *     leaving
+     * @param silence how long the node had been silent before the session ended
      */
     record Parted(NodeId node, long session, Optional<Duration> back, Duration silence) implements OfNode {}
 
-    /** A node without a session, and what its host said to a probe of the node's port. */
+    /** The result of probing the port of a node that has no session. */
     record Probed(NodeId node, ProbeResult answer) implements OfNode {}
 
-    /** The names and load balancers of a node follow that revision. */
+    /** A node has applied this revision to its DNS and load balancing. */
     record Followed(NodeId node, Revision revision) implements OfNode {}
 
-    /** What was told before is done; {@code reached} runs when it is in the state, or counts for nothing. */
+    /** A barrier: {@code reached} runs once all earlier messages have been committed or discarded. */
     record Fence(Runnable reached) implements Message {}
 
     record LeaderStarted(long term) implements Message {}

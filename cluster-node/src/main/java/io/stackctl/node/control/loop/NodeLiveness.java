@@ -16,21 +16,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Who is there: the sessions of one leadership, and what follows from silence. Leader-local; a new leader starts with
- * an empty list, and grants every node the full time before it calls one down.
+ * Tracks node sessions during one term and marks silent nodes as down. This state is local to the leader: a new leader
+ * starts empty, and gives every node the full timeout before marking it down.
  */
 final class NodeLiveness {
     private final Instant since;
     private final TreeMap<NodeId, Seat> seats = new TreeMap<>();
 
     /**
-     * What this leader knows of a node.
+     * The leader's liveness record for a node.
      *
-     * @param session the latest, 0 for none
-     * @param back within what time the daemon said that it will be back; zero when the node leaves
-     * @param probe what its port said last, while there is no session
-     * @param heard when something was heard of the node last
-     * @param lived when its host gave a sign of life last
+     * @param session the latest session, or 0 for none
+     * @param back the time within which the daemon said it would return; zero if the node is leaving
+     * @param probe the latest probe result, while there is no session
+     * @param heard when the last message from the node was received
+     * @param lived when the host was last known to be up
      */
     private record Seat(
             long session,
@@ -59,10 +59,10 @@ final class NodeLiveness {
     }
 
     /**
-     * The word of an earlier session's end may come after that of the next one's begin, and then says nothing.
+     * Records the end of a session. It is ignored if it arrives after the start of a later session.
      *
-     * @param heard when something was heard of the node last
-     * @return until when it is waited for, if it said that it will be back
+     * @param heard when the last message from the node was received
+     * @return the deadline for the node's return, if it said that it would return
      */
     Optional<Instant> parted(NodeId node, long session, Optional<Duration> back, Instant heard) {
         var seat = seats.get(node);
@@ -81,7 +81,10 @@ final class NodeLiveness {
         return asked.compareTo(Limits.GOODBYE_GRACE) < 0 ? asked : Limits.GOODBYE_GRACE;
     }
 
-    /** Of a node without a session; a new leader has heard nothing of it yet, and its daemon may be away all the same. */
+    /**
+     * Records a probe of a node without a session. A new leader may have no record of the node yet, although its daemon
+     * is stopped.
+     */
     void probed(NodeId node, ProbeResult answer, Instant now) {
         var seat = seats.getOrDefault(
                 node, new Seat(0, false, Optional.empty(), Optional.empty(), since, since, Revision.ZERO));
@@ -97,7 +100,7 @@ final class NodeLiveness {
         }
     }
 
-    /** The revision that a node follows; empty while it has no session. */
+    /** Returns the revision that a node has applied, or empty if it has no session. */
     Optional<Revision> applied(NodeId node) {
         return Optional.ofNullable(seats.get(node)).filter(Seat::connected).map(Seat::applied);
     }
@@ -109,7 +112,10 @@ final class NodeLiveness {
         return new Observed(now, since, sights);
     }
 
-    /** Nodes whose state in the cluster is not what their sessions say; of very many the first, and then the next. */
+    /**
+     * Returns changes for nodes whose stored state does not match their session. Large numbers of nodes are spread over
+     * several turns.
+     */
     List<Change> changes(ClusterState state, Instant now) {
         var changes = new ArrayList<Change>();
         for (var node : state.nodes()) {
@@ -129,7 +135,7 @@ final class NodeLiveness {
         return changes;
     }
 
-    /** When the next silent node is to be called down. */
+    /** Returns when the next silent node is due to be marked down. */
     Optional<Instant> wakeAt(ClusterState state) {
         return state.nodes()
                 .values()
@@ -144,8 +150,9 @@ final class NodeLiveness {
     }
 
     /**
-     * A daemon that said goodbye has the time that it asked for, unless its host falls silent; one that is away without a
-     * word has its time only while the host refuses the port, which is a sign of life.
+     * Returns when to mark a node down. A daemon that announced its shutdown gets the time that it asked for, unless
+     * its host becomes unreachable. A daemon that vanished unannounced gets a grace period only while its host refuses
+     * connections to the port, which shows that the host is up.
      */
     private Instant downAt(ClusterState state, Node node, Optional<Seat> seat) {
         boolean met = seat.map(known -> known.session > 0).orElse(false);
@@ -156,10 +163,10 @@ final class NodeLiveness {
         }
         var usual = usual(state, met);
         var silent = later(heard, seat.map(Seat::lived).orElse(heard)).plus(usual);
-        // What the node told the leader before this one holds still.
+        // A shutdown announced to the previous leader still applies.
         var goodbye = back.map(heard::plus).or(node.status()::backBy);
         var unknown = goodbye.isPresent() ? ProbeResult.OPENED : ProbeResult.SILENCE;
-        // A daemon that runs, and has not greeted this leader yet, looks for it.
+        // A running daemon that has not connected to this leader yet is still searching for it.
         boolean looking = !met && seat.flatMap(Seat::probe).isPresent();
         return switch (seat.flatMap(Seat::probe).orElse(unknown)) {
             case SILENCE -> silent;
@@ -169,7 +176,7 @@ final class NodeLiveness {
         };
     }
 
-    /** A node that this leader has not heard yet may still be looking for it. */
+    /** A node that has not connected to this leader yet may still be searching for it. */
     private static Duration usual(ClusterState state, boolean met) {
         var set = state.settings().nodeDownAfter();
         return met || set.compareTo(NodeLimits.FIND_LEADER) > 0 ? set : NodeLimits.FIND_LEADER;

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Turns what a node says of itself into changes. A node that the cluster does not know is not made by saying so. */
+/** Converts a node's reports about itself into changes. A report from an unknown node does not create that node. */
 final class NodeReports {
     private NodeReports() {}
 
@@ -23,8 +23,9 @@ final class NodeReports {
     }
 
     /**
-     * A greeting is written for the oldest manager, and names no data path and no networks. A daemon that is no older than before describes itself in
-     * full right after it: until then it has the one that is known, or each new session would cut it off for a moment.
+     * The greeting is compatible with the oldest manager, so it omits the data path and networks. A daemon that was not
+     * downgraded sends its full description right afterward. Keep the known values until then, or every new session
+     * would briefly disconnect the node from the overlay networks.
      */
     private static Node.Description greeted(Node.Description known, Node.Description said) {
         return said.dataPath().isEmpty() && said.formats() >= known.formats()
@@ -34,7 +35,10 @@ final class NodeReports {
                 : said;
     }
 
-    /** In the state, for its daemon may be that of the leader: the next one waits for it as well. */
+    /**
+     * Stores the announced shutdown in the cluster state, so that the next leader also waits for the node. The stopping
+     * daemon may be the current leader.
+     */
     static List<Change> stopped(ClusterState state, NodeId id, Instant backBy, Instant now) {
         return state.nodes().get(id).stream()
                 .<Change>map(node -> new Change.PutNode(node.with(

@@ -1,14 +1,14 @@
 package io.stackctl.node.control.loop;
 
-/** What a client hears of its request. */
+/** The outcome of a client's request. */
 public sealed interface Outcome<T> {
     record Done<T>(T reply) implements Outcome<T> {}
 
     record Refused<T>(Refusal refusal) implements Outcome<T> {}
 
-    /** This manager does not lead; nothing was done. Ask again, or another. */
+    /** This manager is not the leader, and nothing was changed. Retry here or on another manager. */
     record NotLeader<T>() implements Outcome<T> {}
 
-    /** It may or may not have been done: ask again with the same request id. */
+    /** The request may or may not have been applied. Retry with the same request ID. */
     record Unknown<T>(String why) implements Outcome<T> {}
 }

@@ -12,16 +12,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** What comes back from the port of a node. */
+/** The result of probing a node's port. */
 public enum ProbeResult {
-    /** The host lives, and the daemon is not there. */
+    /** The host is up, but the daemon is not running. */
     REFUSED,
-    /** Somebody listens, and may still be starting, or hang. */
+    /** A process is listening, but it may still be starting or be hung. */
     OPENED,
-    /** The host is lost. */
+    /** The host is unreachable. */
     SILENCE;
 
-    /** Connects, and no more. */
+    /** Opens a TCP connection and closes it without sending anything. */
     public static ProbeResult on(PeerAddress address) {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(address.host(), address.port()), (int) LoopLimits.PROBE.toMillis());
@@ -34,9 +34,9 @@ public enum ProbeResult {
     }
 
     /**
-     * The addresses that take a connection, in the order in which they were given, all tried at once; none when the thread
-     * is interrupted. To dial a manager that lost its power costs seconds, and a node that dials two of them in turn is down
-     * before it has found the one that is left.
+     * Probes all addresses in parallel and returns those that accept a connection, in their original order. Returns
+     * none if the thread is interrupted. Dialing a powered-off manager takes seconds, so a node that dialed two of them
+     * in sequence would be marked down before it found the surviving manager.
      */
     public static List<PeerAddress> openedBy(List<PeerAddress> addresses) {
         var threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -54,7 +54,7 @@ public enum ProbeResult {
             Thread.currentThread().interrupt();
             return List.of();
         } finally {
-            // Not closed, which would wait for a name that nobody resolves.
+            // close() would block on a hanging DNS lookup.
             threads.shutdownNow();
         }
     }

@@ -26,12 +26,12 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /*
- * The lock guards nothing but the waiting: the pictures are one immutable value behind a volatile field. A reader that
- * is slow misses revisions, never the last one; it compares what it told with what is, so nothing is lost by that.
+ * The lock is only used for waiting: the desired node states are one immutable value in a volatile field. A slow reader
+ * skips revisions but always sees the latest. It compares what it last sent with the current state, so nothing is lost.
  */
 /**
- * Carries what was decided to whoever follows: keeps the pictures of all nodes up to date with each transaction, and
- * wakes those that wait for a newer revision.
+ * Publishes committed state. Updates the desired state of every node after each transaction, and wakes threads that are
+ * waiting for a newer revision.
  */
 public final class Publisher implements Store.Listener {
     private final ControlLoop loop;
@@ -64,12 +64,12 @@ public final class Publisher implements Store.Listener {
         return loop.quarantines();
     }
 
-    /** The newest state with all that is derived from it. */
+    /** The latest state, with the desired node states derived from it. */
     public Pictures pictures() {
         return pictures;
     }
 
-    /** For those who tell nodes what changed between two pictures. */
+    /** The shared cache for computing the changes between two desired node states. */
     public Comparisons comparisons() {
         return comparisons;
     }
@@ -79,9 +79,9 @@ public final class Publisher implements Store.Listener {
     }
 
     /**
-     * Waits until there is a revision after {@code seen}, or the time is over, or the publisher closes.
+     * Waits for a revision after {@code seen}, for the timeout, or for the publisher to close.
      *
-     * @return the newest pictures, whichever it was
+     * @return the latest desired node states, in every case
      */
     public Pictures after(Revision seen, Duration limit) throws InterruptedException {
         long left = limit.toNanos();
@@ -97,8 +97,8 @@ public final class Publisher implements Store.Listener {
     }
 
     /**
-     * Whether that node had better hear of the newest revision a little later. Clients are led to a new task only when its own node takes them: the
-     * sooner that node knows, the sooner all others have something to do.
+     * Whether to delay sending the latest revision to this node slightly. Traffic is routed to a new task only after
+     * its own node is ready to accept it, so that node gets the revision first: the other nodes are waiting for it.
      */
     public boolean givesWay(NodeId node) {
         var now = entering;
@@ -106,10 +106,11 @@ public final class Publisher implements Store.Listener {
     }
 
     /**
-     * Tasks that are about to take clients.
+     * Tasks that are about to receive traffic.
      *
-     * @param tasks with their nodes
-     * @param urgent the newest revision takes others away, which every node has to know at once
+     * @param tasks the tasks and their nodes
+     * @param urgent whether the latest revision takes other tasks out of service, which every node must learn
+     *     immediately
      */
     private record Entering(Map<TaskKey, NodeId> tasks, boolean urgent) {
         static final Entering NONE = new Entering(Map.of(), false);
@@ -182,7 +183,7 @@ public final class Publisher implements Store.Listener {
         wake();
     }
 
-    /** A follower needs no pictures, so only a leader that has none must stop. */
+    /** A follower does not need desired node states, so only a leader that cannot compute them must stop. */
     private void publish(ClusterState state, Optional<Pictures> next) {
         if (next.isPresent()) {
             pictures = next.get();

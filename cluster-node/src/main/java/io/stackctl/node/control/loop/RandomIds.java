@@ -4,7 +4,7 @@ import io.stackctl.cluster.Ids;
 import java.math.BigInteger;
 import java.security.SecureRandom;
 
-/** Ids as Docker makes them: 25 characters of base 36 from 128 random bits and more. */
+/** Generates Docker-style IDs: 25 base-36 characters from 129 random bits. */
 public final class RandomIds implements Ids {
     private static final int LENGTH = 25;
     private static final int BITS = 129;

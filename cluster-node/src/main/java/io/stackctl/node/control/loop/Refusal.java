@@ -3,22 +3,22 @@ package io.stackctl.node.control.loop;
 import java.util.List;
 
 /**
- * Why a request is not carried out.
+ * The reason why a request was rejected.
  *
- * @param sentence for the user: what is wrong and what helps
- * @param details one line each, such as a reason per node
+ * @param sentence the message for the user: what is wrong and how to fix it
+ * @param details additional lines, such as a reason for each node
  */
 public record Refusal(Kind kind, String sentence, List<String> details) {
-    /** What a program may do about it. */
+    /** The error category, for programs to act on. */
     public enum Kind {
         INVALID,
         NOT_FOUND,
         ALREADY_EXISTS,
         CONFLICT,
         CANNOT_BE_PLACED,
-        /** What was reviewed is not what would be done. */
+        /** The reviewed plan no longer matches what would be done. */
         STALE_PLAN,
-        /** Somebody else holds the lock. */
+        /** Another client holds the lock. */
         LOCKED,
         /** A bug in stackctl. */
         INTERNAL

@@ -11,31 +11,31 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Something that a client wants done to the state. Planned on the loop's thread, on the state that the requests before
- * it in the same turn leave behind; so it must neither block nor touch anything but its arguments.
+ * A client's request to change the cluster state. It is planned on the control loop's thread, against the state left by
+ * earlier requests in the same turn, so planning must not block or use anything but its arguments.
  *
- * @param <T> what the client gets when it is done
+ * @param <T> the type of the response
  */
 public interface Request<T> {
     RequestId id();
 
-    /** A few words for the log, such as {@code deploy demo}. */
+    /** A short description for the log, such as {@code deploy demo}. */
     String reason();
 
     Planned<T> plan(ClusterState state, Context context);
 
-    /** The answer to a retry of a request that was carried out before. */
+    /** Returns the response to a retry of a request that was already applied. */
     T again(Answered answered);
 
-    /** What planning may use beside the state. */
+    /** Inputs to planning other than the state. */
     record Context(Instant now, Ids ids) {}
 
-    /** What became of planning. */
+    /** The result of planning. */
     sealed interface Planned<T> {
-        /** To be done; {@code reply} is made with the revision in which it was. */
+        /** The request is accepted. {@code reply} builds the response from the revision that applied the changes. */
         record Accepted<T>(List<Change> changes, Function<Revision, T> reply) implements Planned<T> {}
 
-        /** Not to be done; nothing changes. */
+        /** The request is rejected, and nothing changes. */
         record Refused<T>(Refusal refusal) implements Planned<T> {}
     }
 }

@@ -66,7 +66,7 @@ final class RequestPlanner {
         liftQuarantines(ask.request(), turn.draft(), changes);
     }
 
-    /** What an operator has changed gets a new attempt. If the bug persists, the workload is quarantined again. */
+    /** A workload that an operator has changed gets a new attempt. If the bug persists, it is quarantined again. */
     private void liftQuarantines(Request<?> request, ClusterState draft, List<Change> changes) {
         var revision = draft.revision().next();
         changes.forEach(change ->

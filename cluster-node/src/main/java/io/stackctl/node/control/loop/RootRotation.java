@@ -11,13 +11,18 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * A root on its way to be the cluster's. It is done when every node has a certificate of it and believes it; a node that is
- * away is waited for until it is back, or removed. All of it is in the state, so whoever leads next goes on.
+ * Tracks the rotation of the root certificate. The rotation completes when every node has a certificate from the new
+ * root and trusts that root. An unreachable node blocks completion until it returns or is removed. Progress is stored
+ * in the cluster state, so a new leader continues the rotation.
  */
 public final class RootRotation {
     private RootRotation() {}
 
-    /** What a node says of its certificate. {@code root}: digest of the one that it leads to and that the node believes. */
+    /**
+     * Records a node's report about its certificate.
+     *
+     * @param root the digest of the root certificate that the node's certificate chains to and that the node trusts
+     */
     static List<Change> certified(ClusterState state, NodeId node, String root) {
         var trust = state.trust();
         if (trust.isEmpty()
@@ -36,7 +41,7 @@ public final class RootRotation {
         return new Change.PutTrust(trust.with(java.util.Optional.of(rotation)));
     }
 
-    /** Nodes that are still waited for. */
+    /** Returns the nodes that the rotation is still waiting for. */
     public static List<Node> waiting(ClusterState state) {
         var rotation = state.trust().flatMap(Trust::rotation);
         if (rotation.isEmpty()) {
@@ -48,7 +53,7 @@ public final class RootRotation {
         return waiting;
     }
 
-    /** The end of a rotation that nobody is waited for any more. */
+    /** Completes the rotation once no node is pending. */
     static List<Change> finish(ClusterState state) {
         var trust = state.trust();
         if (trust.isEmpty()

@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a refused turn brought, in smaller parts and in its order, to be taken again before anything else. Halves of halves
- * end at the one message that the log does not take, and the others are all heard.
+ * Holds the messages of a rejected turn, split into smaller batches in their original order, to be retried before
+ * anything else. Repeated halving isolates the message that the Raft log rejects, and all other messages are processed.
  */
 final class SmallerTurns {
     private final Deque<List<Message>> parts = new ArrayDeque<>();
@@ -25,20 +25,20 @@ final class SmallerTurns {
         return parts.removeFirst();
     }
 
-    /** One that has to wait for those before it. */
+    /** Queues a message that must wait for the earlier ones. */
     void addLast(Message message) {
         parts.addLast(List.of(message));
     }
 
-    /** The messages as they are, without what else was in their turn. */
+    /** Requeues the messages unsplit, to be retried without the other changes of their turn. */
     void again(List<Message> messages) {
         parts.addFirst(messages);
     }
 
     /**
-     * The two halves of what is too much together.
+     * Splits a rejected batch in half and requeues both halves.
      *
-     * @return the message that cannot be halved; empty when it could
+     * @return the message, if the batch cannot be split further; otherwise empty
      */
     Optional<Message> halve(List<Message> messages) {
         if (messages.size() > 1) {
@@ -55,7 +55,7 @@ final class SmallerTurns {
         return Optional.of(messages.getFirst());
     }
 
-    /** The node hears that its reports are taken when the second half is. */
+    /** Splits a status report. The node is acknowledged when the second half is committed. */
     private void halve(Message.Reported reported) {
         var first = new TreeMap<TaskKey, Status>();
         var second = new TreeMap<TaskKey, Status>();
@@ -65,7 +65,7 @@ final class SmallerTurns {
         parts.addFirst(List.of(new Message.Reported(reported.node(), first, () -> {})));
     }
 
-    /** Everything that is left, when the leadership ends. */
+    /** Removes and returns all remaining messages, at the end of a term. */
     List<Message> drain() {
         var left = new ArrayList<Message>();
         parts.forEach(left::addAll);

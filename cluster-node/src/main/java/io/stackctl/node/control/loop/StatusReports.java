@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Turns what an agent reports into changes. A report counts only for a task of that node, and only forward: one that
- * comes late, twice, or for a task that is gone, does nothing. Its time is the leader's.
+ * Converts an agent's task status reports into changes. A report applies only to a task on that node and can only
+ * advance it: late or duplicate reports, and reports for deleted tasks, are ignored. Timestamps come from the leader's
+ * clock.
  */
 public final class StatusReports {
     private StatusReports() {}

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Ids;
 import io.stackctl.reconcile.Observed;
 import io.stackctl.reconcile.Tick;
 
-/** The reconciler as one leadership uses it, with the memory of what it looked at last. */
+/** The reconciler for one leader term, together with its cache from previous ticks. */
 public interface TickSource {
     Tick tick(ClusterState state, Observed observed, Ids ids);
 }

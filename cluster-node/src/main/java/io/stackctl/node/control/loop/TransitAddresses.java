@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Gives each node with a data path an address of its own, by which others pass on what comes to a published port for its
- * tasks.
+ * Assigns a transit address to each node that has a data path. Other nodes use it to forward routing mesh traffic to
+ * the node's tasks.
  */
 final class TransitAddresses {
     private TransitAddresses() {}
 
-    /** For nodes that have none yet, or one of another range. */
+    /** Assigns addresses to nodes that have none, or whose address is outside the current range. */
     static List<Change> changes(ClusterState state) {
         if (!state.settings().joinsNodes()) {
             return List.of();

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The transaction being put together in one turn of the loop, and whom to tell when its fate is known. */
+/** The transaction being built in one turn of the control loop, and the waiters to notify of its result. */
 final class Turn {
-    /** Hears what became of the turn; a null revision means that it is not known. */
+    /** Receives the result of the turn. A null revision means that the result is unknown. */
     interface Waiter {
         void done(@Nullable Revision revision, String why);
     }

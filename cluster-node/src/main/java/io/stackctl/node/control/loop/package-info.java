@@ -1,4 +1,7 @@
-/** The one writer of the cluster: its queue, its turns, its timer, and what it publishes. */
+/**
+ * The control loop, which is the only writer of the cluster state: its queue, turns and timer, and the publication of
+ * its results.
+ */
 @NullMarked
 package io.stackctl.node.control.loop;
 

@@ -20,7 +20,10 @@ import io.stackctl.wire.proto.RebalanceRequest;
 import io.stackctl.wire.proto.TaskMoveMessage;
 import java.util.List;
 
-/** Stops, starts and moves services. The lock of a stack does not hold that up: it is what helps when a deploy goes wrong. */
+/**
+ * Stops, starts and moves services. These operations ignore stack locks, because they are needed when a deploy goes
+ * wrong.
+ */
 public final class OperationService extends OperationsGrpc.OperationsImplBase {
     private final Publisher publisher;
     private final ControlLoop loop;
@@ -60,7 +63,11 @@ public final class OperationService extends OperationsGrpc.OperationsImplBase {
         });
     }
 
-    /** {@code now}: the services as they are after it. */
+    /**
+     * Builds the response.
+     *
+     * @param now the state after the operation
+     */
     private static OperateReply reply(OperateServices.Done done, List<String> names, ClusterState now) {
         var reply = OperateReply.newBuilder().setRevision(done.revision().value());
         for (var name : names) {

@@ -1,4 +1,4 @@
-/** What users do to services by hand: entry point {@link io.stackctl.node.control.operation.OperationService}. */
+/** Manual operations on services. The entry point is {@link io.stackctl.node.control.operation.OperationService}. */
 @NullMarked
 package io.stackctl.node.control.operation;
 

@@ -10,7 +10,7 @@ import io.stackctl.wire.proto.ProbedHostMessage;
 import io.stackctl.wire.proto.TakenPortMessage;
 import java.util.stream.Collectors;
 
-/** What all nodes find on their machines, for operators. */
+/** Collects the host checks of all nodes into a report for operators. */
 final class HostFindings {
     private HostFindings() {}
 
@@ -31,7 +31,9 @@ final class HostFindings {
         return reply.build();
     }
 
-    /** Ports in host mode are held by the engine, which is another program as well. */
+    /**
+     * Checks only ingress ports. Host-mode ports are bound by the engine, which would be reported as another program.
+     */
     private static HostQuestion question(ClusterState state) {
         var ports = state.services()
                 .values()

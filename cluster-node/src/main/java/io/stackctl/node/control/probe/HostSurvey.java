@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Asks nodes about their machines. Any number of surveys may run at one time. */
+/** Queries nodes about their hosts. Any number of surveys may run concurrently. */
 public final class HostSurvey {
-    /** The way to the sessions of nodes. */
+    /** Sends queries over node sessions. */
     public interface Sessions {
-        /** False when the node has none, or does not know such questions. */
+        /** Returns false if the node has no session or does not support host queries. */
         boolean send(NodeId node, HostQuestion question) throws InterruptedException;
     }
 
@@ -34,7 +34,11 @@ public final class HostSurvey {
         this.sessions = sessions;
     }
 
-    /** What a node answers. {@code from}: the one whose certificate it showed. */
+    /**
+     * Accepts a node's response.
+     *
+     * @param from the sender, as identified by its certificate
+     */
     public void take(HostReport report, NodeId from) {
         var waiting = awaited.get(new Key(report.getId(), from));
         if (waiting != null) {
@@ -42,7 +46,7 @@ public final class HostSurvey {
         }
     }
 
-    /** All at once; those that answered in time. */
+    /** Queries all nodes in parallel and returns the responses that arrived in time. */
     SortedMap<NodeId, HostReport> ask(Map<NodeId, HostQuestion> questions, Duration limit) throws InterruptedException {
         long id = numbers.incrementAndGet();
         var asked = new TreeMap<NodeId, CompletableFuture<Optional<HostReport>>>();
@@ -52,9 +56,9 @@ public final class HostSurvey {
             CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
                     .get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException silent) {
-            // They are left out.
+            // Nodes that did not respond are omitted.
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("an answer is never exceptional", impossible);
+            throw new IllegalStateException("a response future never completes exceptionally", impossible);
         } finally {
             asked.keySet().forEach(node -> awaited.remove(new Key(id, node)));
         }
@@ -63,7 +67,10 @@ public final class HostSurvey {
         return reports;
     }
 
-    /** On a thread of its own: a session whose node takes nothing blocks for longer than anybody waits here. */
+    /**
+     * Sends on a separate thread, because a session whose node is not reading blocks for longer than the survey's
+     * timeout.
+     */
     private CompletableFuture<Optional<HostReport>> send(NodeId node, HostQuestion question) {
         var answer = new CompletableFuture<Optional<HostReport>>();
         awaited.put(new Key(question.getId(), node), answer);

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A port that a service is to publish, and that nothing of the cluster holds yet. */
+/** A port that a service is about to publish and that no service or task holds yet. */
 record NewPort(ServiceSpec service, PortSpec port) {
     /**
-     * A service holds its ports until its last task has gone, and a task in host mode holds those of its own spec, whatever the service has
-     * become since.
+     * Finds the newly published ports. A service holds its ports until its last task is gone, and a task in host mode
+     * holds the ports of its own spec, even if the service has changed since.
      */
     static List<NewPort> of(List<ServiceSpec> services, ClusterState state) {
         var wanted = services.stream()
@@ -55,7 +55,7 @@ record NewPort(ServiceSpec service, PortSpec port) {
         return port.hostAddress().map(List.of("0.0.0.0", "::")::contains).orElse(true);
     }
 
-    /** Whether a task of the service may be given to that node. */
+    /** Whether a task of the service can be scheduled on that node. */
     boolean mayRunOn(Node node) {
         return !service.mode().equals(new Mode.Replicated(0))
                 && node.availability() == Node.Availability.ACTIVE

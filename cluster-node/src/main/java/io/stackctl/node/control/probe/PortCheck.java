@@ -18,12 +18,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /*
- * Silence counts as free, and a port may be taken a moment after the answer: then the node rejects the tasks, as it does without this check.
+ * A node that does not respond counts as having the port free, and a port can be taken right after the check. In both
+ * cases the node rejects the tasks later, as it would without this check.
  */
-/** Asks the nodes, before a change is made, whether other programs have the ports that it newly publishes. */
+/**
+ * Checks, before a change is applied, whether other programs on the nodes are using the ports that the change newly
+ * publishes.
+ */
 public final class PortCheck {
     private static final String REMEDY =
-            "nothing has changed: stop that program, publish another port, or keep the service off the node by a placement constraint";
+            "nothing was changed: stop that program, publish a different port, or exclude the node with a " + "placement constraint";
 
     private final Supplier<ClusterState> state;
     private final HostSurvey survey;
@@ -41,9 +45,9 @@ public final class PortCheck {
     }
 
     /**
-     * Returns warnings of ports that are taken where no task of their service may run.
+     * Returns warnings for ports that are in use on nodes where the service's tasks cannot run.
      *
-     * @throws StatusException one is taken where a task may run
+     * @throws StatusException if a port is in use on a node where a task can run
      */
     public List<String> check(RequestId request, List<ServiceSpec> services)
             throws StatusException, InterruptedException {
@@ -55,8 +59,8 @@ public final class PortCheck {
         if (taken.isEmpty()) {
             return List.of();
         }
-        // A node looks by taking the port for a moment, which another daemon of its machine may have seen.
-        // And the first try of this very request may have been carried out meanwhile.
+        // Check again. A node tests a port by binding it briefly, which another daemon on the same host may have seen.
+        // Also, an earlier attempt of this request may have been applied in the meantime.
         var again = ask(
                 taken.stream().map(Taken::node).distinct().toList(),
                 taken.stream().map(Taken::port).distinct().toList());
@@ -79,7 +83,7 @@ public final class PortCheck {
                     Refusal.of(Refusal.Kind.CONFLICT, String.join("\n", first(inTheWay)) + "\n" + REMEDY));
         }
         return first(taken.stream()
-                .map(one -> one.text() + "; that program keeps it there")
+                .map(one -> one.text() + "; on that node, the program keeps the port")
                 .toList());
     }
 
@@ -89,7 +93,7 @@ public final class PortCheck {
                 ? lines
                 : Stream.concat(
                                 lines.stream().limit(SurveyLimits.LINES),
-                                Stream.of("and " + more + " more taken ports"))
+                                Stream.of("and " + more + " more ports in use"))
                         .toList();
     }
 
@@ -118,7 +122,7 @@ public final class PortCheck {
         return taken;
     }
 
-    /** Those that would refuse the change come first, for a node names only some. */
+    /** Lists the ports that would block the change first, because a node reports only a limited number. */
     private static List<NewPort> wantedOn(Node node, List<NewPort> ports) {
         return Stream.concat(
                         ports.stream().filter(one -> one.mayRunOn(node)),

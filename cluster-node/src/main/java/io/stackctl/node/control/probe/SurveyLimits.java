@@ -2,33 +2,33 @@ package io.stackctl.node.control.probe;
 
 import java.time.Duration;
 
-/** What one survey of the ways between nodes, or of their machines, may take. */
+/** Limits for connectivity checks and host checks. */
 final class SurveyLimits {
-    /** How long a node may take to begin or end its part, */
+    /** How long a node may take to start or stop its probe responder. */
     static final Duration DOOR_STEP = Duration.ofSeconds(3);
 
-    /** and to try its ways, with all that it waits for. */
+    /** How long a node may take to test its network paths, including all timeouts. */
     static final Duration WAYS_STEP = Duration.ofSeconds(12);
 
-    /** Ways that all nodes try together; with more nodes each tries fewer, */
+    /** Total network paths tested by all nodes. In a larger cluster, each node tests fewer. */
     static final int WAYS = 512;
 
-    /** and that one node tries. */
+    /** Maximum network paths tested by one node. */
     static final int TARGETS = 32;
 
-    /** Nodes that try their way to a single one, and it to them. */
+    /** Number of other nodes that a single node is tested against, in both directions. */
     static final int WITNESSES = 3;
 
-    /** How long a change waits for nodes to say whether its new ports are free, */
+    /** How long a change waits for nodes to report whether its new ports are free. */
     static final Duration NEW_PORTS = Duration.ofSeconds(2);
 
-    /** and an operator for all that they find on their machines. */
+    /** How long an operator's host check waits for the nodes' reports. */
     static final Duration HOSTS = Duration.ofSeconds(5);
 
-    /** Ports in one question. */
+    /** Maximum ports in one query. */
     static final int PORTS = 2_048;
 
-    /** Lines about taken ports in one answer to a change. */
+    /** Maximum lines about ports in use in one response. */
     static final int LINES = 10;
 
     private SurveyLimits() {}

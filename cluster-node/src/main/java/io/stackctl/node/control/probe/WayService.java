@@ -12,7 +12,7 @@ import io.stackctl.wire.proto.ProbeNodesRequest;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Lets operators have the ways between nodes tried out, up to the firewalls and ports of their machines. */
+/** The gRPC service for checking connectivity between nodes, and the firewalls and ports of their hosts. */
 public final class WayService extends NodeProbesGrpc.NodeProbesImplBase {
     private final Supplier<ClusterState> state;
     private final WaySurvey survey;

@@ -28,14 +28,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
-/*
- * The lock lets one survey run at a time: a node has one door.
+/* The lock allows one check at a time, because each node has only one probe responder. */
+/**
+ * Coordinates a connectivity check: asks the nodes to test the network paths between them, and combines the results.
  */
-/** The managers' part in trying out the ways between nodes: has them do it, and puts together what they found. */
 public final class WaySurvey {
-    /** The way to the sessions of nodes. */
+    /** Sends requests over node sessions. */
     public interface Sessions {
-        /** False when the node has none. */
+        /** Returns false if the node has no session. */
         boolean send(NodeId node, ProbeRequest request) throws InterruptedException;
     }
 
@@ -49,7 +49,11 @@ public final class WaySurvey {
         this.ids = ids;
     }
 
-    /** What a node answers. {@code from}: the one whose certificate it showed. */
+    /**
+     * Accepts a node's response.
+     *
+     * @param from the sender, as identified by its certificate
+     */
     public void take(ProbeReport report, NodeId from) {
         var waiting = awaited.remove(key(report.getId(), from));
         if (waiting != null && report.getNodeId().equals(from.value())) {
@@ -62,9 +66,9 @@ public final class WaySurvey {
     }
 
     /**
-     * Has the nodes try out the ways between them, which takes some seconds.
+     * Runs a connectivity check, which takes several seconds.
      *
-     * @param only the ways from and to that node; empty for those between all
+     * @param only test only the paths from and to this node; empty to test among all nodes
      */
     public ProbeNodesReply run(ClusterState state, Optional<NodeId> only) throws InterruptedException {
         running.lockInterruptibly();
@@ -79,7 +83,7 @@ public final class WaySurvey {
         }
     }
 
-    /** Those that are there and know what is asked. */
+    /** Returns the nodes that are ready and support connectivity checks. */
     private static List<Node> members(ClusterState state) {
         return state.settings().joinsNodes()
                 ? state.nodes()
@@ -93,7 +97,7 @@ public final class WaySurvey {
 
     private record Pair(Node from, Node to) {}
 
-    /** Each node tries as many of those behind it as fit; the last ones go on with the first. */
+    /** Each node tests as many of the following nodes as the limits allow, wrapping around at the end of the list. */
     private static List<Pair> pairs(List<Node> members, Optional<NodeId> only) {
         int count = members.size();
         var pairs = new ArrayList<Pair>();
@@ -113,7 +117,7 @@ public final class WaySurvey {
         return pairs;
     }
 
-    /** One run. */
+    /** A single connectivity check. */
     private final class Survey {
         private final String id;
         private final List<Pair> pairs;
@@ -161,13 +165,13 @@ public final class WaySurvey {
 
         private String problem(Node node, Map<NodeId, ProbeReport> doors, Map<NodeId, ProbeReport> ways) {
             if (!ways.containsKey(node.id())) {
-                return "its daemon does not answer the managers' question";
+                return "its daemon did not respond to the connectivity check";
             }
             return node.transit().isEmpty()
-                    ? "it has no tunnel to the others"
+                    ? "it has no tunnel to the other nodes"
                     : Optional.ofNullable(doors.get(node.id()))
                             .map(ProbeReport::getProblem)
-                            .orElse("its daemon does not answer the managers' question");
+                            .orElse("its daemon did not respond to the connectivity check");
         }
 
         private boolean arrives(NodeWayMessage way, Map<NodeId, ProbeReport> ends) {
@@ -205,7 +209,7 @@ public final class WaySurvey {
             return targets.build();
         }
 
-        /** All at once; those that answered in time. */
+        /** Queries all nodes in parallel and returns the responses that arrived in time. */
         private Map<NodeId, ProbeReport> ask(Function<Node, Optional<ProbeRequest>> question, Duration limit)
                 throws InterruptedException {
             var asked = new TreeMap<NodeId, CompletableFuture<ProbeReport>>();
@@ -227,9 +231,9 @@ public final class WaySurvey {
                             one.getKey(),
                             one.getValue().get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS));
                 } catch (TimeoutException silent) {
-                    // It is left out, and named.
+                    // The node is omitted here and reported as not responding.
                 } catch (ExecutionException impossible) {
-                    throw new IllegalStateException("an answer is never exceptional", impossible);
+                    throw new IllegalStateException("a response future never completes exceptionally", impossible);
                 }
             }
             nodes.keySet().forEach(node -> awaited.remove(key(id, node)));

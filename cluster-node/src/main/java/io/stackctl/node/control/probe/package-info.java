@@ -1,4 +1,4 @@
-/** Has nodes try out the ways between them or look at their machines, and puts together what they found. */
+/** Asks nodes to test the network paths between them or to inspect their hosts, and combines the results. */
 @NullMarked
 package io.stackctl.node.control.probe;
 

@@ -31,7 +31,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Certificates for clients, and for the nodes that are in the state, with the role that they have there. Any manager can make them. */
+/**
+ * Issues certificates to clients, and to nodes with the role that the cluster state gives them. Any manager can issue
+ * certificates.
+ */
 public final class Certificates {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
 
@@ -41,8 +44,10 @@ public final class Certificates {
     private final Supplier<Optional<NodeCredentials>> own;
 
     /**
-     * @param votesAs the incarnation in which a node votes; empty when it does not
-     * @param own what this manager shows to external CAs; empty while it has no certificate
+     * Creates the issuer.
+     *
+     * @param votesAs the incarnation in which a node votes; empty if it is not a voter
+     * @param own the credentials that this manager presents to external CAs; empty while it has no certificate
      */
     public Certificates(
             Supplier<ClusterState> state,
@@ -55,7 +60,7 @@ public final class Certificates {
         this.own = own;
     }
 
-    /** The way to another root. */
+    /** Prepares a root certificate rotation. */
     public NextRoot next(Trust trust) {
         return new NextRoot(trust, own.get(), clock.instant());
     }
@@ -69,8 +74,8 @@ public final class Certificates {
                 .orElseThrow(() -> Status.PERMISSION_DENIED
                         .withDescription("Permission denied: node " + id + " was removed from swarm")
                         .asException());
-        // A node wipes the log of which its certificate says that it has none, or another; as long as it votes it keeps
-        // it.
+        // A node deletes its Raft log if its certificate names a worker or a different incarnation. A voter must keep
+        // its log.
         var subject = votesAs.apply(id)
                 .map(voter -> new Subject(id, Node.Role.MANAGER, voter, cluster))
                 .orElseGet(() -> new Subject(id, node.role(), node.incarnation(), cluster));
@@ -91,10 +96,10 @@ public final class Certificates {
     }
 
     /**
-     * A certificate for an operator's tool, which nobody lets in before it is in the state.
+     * Issues a client certificate. It grants no access until it is added to the cluster state.
      *
-     * @param trust whose authority signs
-     * @param life from now; the certificate of an external CA may end earlier
+     * @param trust provides the signing CA
+     * @param life the lifetime from now; a certificate from an external CA may expire earlier
      */
     public Made client(Trust trust, ClientId id, String name, byte[] signingRequest, Duration life)
             throws StatusException {
@@ -112,10 +117,10 @@ public final class Certificates {
         }
     }
 
-    /** A client's certificate with what leads to the root, and the roots to believe; PEM. */
+    /** A client certificate with its chain, and the root certificates to trust, as PEM. */
     public record Made(Trust.Client client, String chain, String roots, ClusterId cluster) {}
 
-    /** A certificate for a server that Docker's tools reach, with what leads to the root; PEM. */
+    /** Issues a server certificate for the remote Docker Engine API. Returns it with its chain, as PEM. */
     public String server(ToolServer server, byte[] signingRequest) throws StatusException, TrustException {
         var trust = trust(state.get());
         return issued(trust, issuer -> issuer.issue(signingRequest, server, trust.certificateLife(), clock.instant()));
@@ -125,7 +130,10 @@ public final class Certificates {
         String by(Issuer issuer) throws TrustException;
     }
 
-    /** Outside, where somebody is asked there; with the root's own key where it is here, and nobody outside signs. */
+    /**
+     * Uses the external CA if one is configured. Uses the root key, if the cluster has it, when there is no external CA
+     * or the external CA fails.
+     */
     private String issued(Trust trust, Issuing issuing) throws TrustException, StatusException {
         var outside = ExternalAuthority.of(trust, own.get());
         var inside = Authority.of(trust);
@@ -136,10 +144,10 @@ public final class Certificates {
             return issuing.by(outside.get());
         } catch (TrustException refused) {
             if (inside.isEmpty()) {
-                // It may be back in a moment: whoever asked tries again.
+                // The external CA may recover soon, so let the caller retry.
                 throw Status.UNAVAILABLE.withDescription(refused.getMessage()).asException();
             }
-            LOG.warn("{}; the cluster signs by itself", refused.getMessage());
+            LOG.warn("{}; signing with the cluster's own CA instead", refused.getMessage());
             return issuing.by(inside.get());
         }
     }
@@ -147,19 +155,18 @@ public final class Certificates {
     private static StatusException nobodySigns() {
         return Status.FAILED_PRECONDITION
                 .withDescription(
-                        "the key of this swarm's root is not here, and there is no external CA to ask; name one"
-                                + " with swarm update --external-ca")
+                        "the swarm has neither its root CA key nor an external CA; configure one with swarm update " + "--external-ca")
                 .asException();
     }
 
     public static Trust trust(ClusterState state) throws StatusException {
         return state.trust()
                 .orElseThrow(() -> Status.UNAVAILABLE
-                        .withDescription("this manager does not know the cluster's state yet")
+                        .withDescription("this manager has not loaded the cluster state yet")
                         .asException());
     }
 
-    /** Where managers are reached. */
+    /** Returns the managers' addresses. */
     public static List<String> managers(ClusterState state) {
         return state.nodes()
                 .values()

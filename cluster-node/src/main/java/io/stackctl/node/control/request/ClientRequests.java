@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Changes to the certificates of operators. Those that have ended go with the next change. */
+/** Requests that add and revoke client certificates. Expired certificates are removed with the next change. */
 public final class ClientRequests {
     private ClientRequests() {}
 
-    /** A certificate that was made, and opens something from then on. */
+    /** Adds an issued certificate to the cluster state, after which it grants access. */
     public record Admit(RequestId id, Trust.Client client) implements Request<Boolean> {
         @Override
         public String reason() {
@@ -34,7 +34,7 @@ public final class ClientRequests {
                 return refused(Refusal.Kind.CONFLICT, "this cluster has no certificates yet");
             }
             if (!outlives(client, trust.get())) {
-                return refused(Refusal.Kind.CONFLICT, "the root of the swarm changes: ask for the certificate again");
+                return refused(Refusal.Kind.CONFLICT, "the swarm's root certificate is being rotated; request the certificate again");
             }
             var tooMany = tooMany(trust.get(), context);
             return tooMany.isPresent()
@@ -53,19 +53,18 @@ public final class ClientRequests {
         }
     }
 
-    /** Whether a certificate holds on when the root that is on its way has come. */
+    /** Whether a certificate stays valid after the current root rotation completes. */
     public static boolean outlives(Trust.Client client, Trust trust) {
         return client.root().equals(JoinToken.digestInHex(trust.issuingRoot()));
     }
 
-    /** Why there can be no further one. */
+    /** Returns a refusal if the certificate limit has been reached. */
     static Optional<Refusal> tooMany(Trust trust, Request.Context context) {
         return holding(trust, context).size() < ClientLimits.CERTIFICATES
                 ? Optional.empty()
                 : Optional.of(Refusal.of(
                         Refusal.Kind.CONFLICT,
-                        "there are " + ClientLimits.CERTIFICATES
-                                + " client certificates already; revoke some with: stackctl swarm client rm"));
+                        "the limit of " + ClientLimits.CERTIFICATES + " client certificates has been reached; revoke some with: stackctl swarm client rm"));
     }
 
     static Trust with(Trust trust, Trust.Client client, Request.Context context) {
@@ -73,7 +72,10 @@ public final class ClientRequests {
                 .toList());
     }
 
-    /** By id, name, which is all of that name, or the beginning of one id; each that is not there is answered for itself. */
+    /**
+     * Revokes certificates by ID, by name (all certificates with that name) or by unique ID prefix. Each argument that
+     * matches nothing gets its own error.
+     */
     public record Revoke(RequestId id, List<String> namesOrIds) implements Request<List<ContentRequests.Removal>> {
         @Override
         public String reason() {

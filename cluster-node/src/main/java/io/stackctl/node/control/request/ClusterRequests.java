@@ -18,21 +18,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Changes to what holds for the whole cluster. */
+/** Requests that change cluster-wide settings. */
 public final class ClusterRequests {
-    /** Below this a busy machine would be called down. */
+    /** With a shorter timeout, a busy node would be marked down. */
     private static final Duration DOWN_AFTER_LEAST = Duration.ofSeconds(1);
 
     private ClusterRequests() {}
 
-    /** The reason why the values cannot be, in Docker's words where it has them. */
+    /** Returns why the values are invalid, using Docker's message where there is one. */
     public static Optional<String> trouble(
             Optional<Integer> taskHistory, Optional<Duration> nodeDownAfter, Optional<Duration> certificateLife) {
         if (taskHistory.map(tasks -> tasks < 0).orElse(false)) {
             return Optional.of("the task history limit cannot be negative");
         }
         if (nodeDownAfter.map(time -> time.compareTo(DOWN_AFTER_LEAST) < 0).orElse(false)) {
-            return Optional.of("the dispatcher heartbeat must be 1s at least");
+            return Optional.of("the dispatcher heartbeat must be at least 1s");
         }
         if (certificateLife
                 .map(life -> life.compareTo(Trust.CERTIFICATE_LIFE_LEAST) < 0)
@@ -42,7 +42,7 @@ public final class ClusterRequests {
         return Optional.empty();
     }
 
-    /** Empty: stays as it is. */
+    /** Updates the cluster settings. An empty value leaves its setting unchanged. */
     public record Update(
             RequestId id,
             Optional<Integer> taskHistory,
@@ -57,7 +57,7 @@ public final class ClusterRequests {
             implements Request<Revision> {
         @Override
         public String reason() {
-            return "settings of the cluster";
+            return "update cluster settings";
         }
 
         @Override
@@ -120,7 +120,7 @@ public final class ClusterRequests {
         return UnlockKeys.seal(state.settings().contentKey().orElseThrow(), key);
     }
 
-    /** Managers lock their disks with another key from then on. */
+    /** Replaces the key that managers lock their data with. */
     public record RotateUnlockKey(RequestId id, UnlockKey fresh) implements Request<Boolean> {
         @Override
         public String reason() {
@@ -144,16 +144,17 @@ public final class ClusterRequests {
     }
 
     /**
-     * The way to another root, as it was begun over {@code before}; the rest of the trust stays as it is by then.
+     * Starts a root certificate rotation that was prepared from {@code before}. Other trust settings keep their current
+     * values.
      *
-     * @param client whoever asks, by a certificate of the new root: it is let in from the first moment on
+     * @param client the caller's certificate under the new root, which grants access from the start of the rotation
      */
     public record RotateRoot(
             RequestId id, Trust before, Trust begun, Optional<Duration> certificateLife, Optional<Trust.Client> client)
             implements Request<Revision> {
         @Override
         public String reason() {
-            return "rotation of the root";
+            return "rotate root certificate";
         }
 
         @Override
@@ -166,7 +167,7 @@ public final class ClusterRequests {
             if (!now.root().equals(before.root()) || !now.externals().equals(before.externals())) {
                 return new Planned.Refused<>(Refusal.of(
                         Refusal.Kind.CONFLICT,
-                        "the root of the swarm was changed meanwhile; look at it, and try again"));
+                        "the swarm's root certificate was changed concurrently; check it and try again"));
             }
             var tooMany = client.flatMap(_ -> ClientRequests.tooMany(now, context));
             if (tooMany.isPresent()) {
@@ -187,7 +188,7 @@ public final class ClusterRequests {
         }
     }
 
-    /** The join token of before is good for nothing from then on. */
+    /** Replaces a join token, invalidating the previous token. */
     public record RotateToken(RequestId id, Node.Role role, Bytes secret) implements Request<Boolean> {
         @Override
         public String reason() {

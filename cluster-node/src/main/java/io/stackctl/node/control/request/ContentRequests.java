@@ -21,14 +21,14 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Making and removing secrets and configs that belong to no stack. Rules and texts: Docker's. */
+/** Requests that create and remove standalone secrets and configs. Rules and messages follow Docker. */
 public final class ContentRequests {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9]+(?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?");
     private static final int NAME_LENGTH = 64;
 
     private ContentRequests() {}
 
-    /** Makes a secret or config; gives its id, or nothing when the request had been carried out before. */
+    /** Creates a secret or config. Returns its ID, or empty for a retry of a completed request. */
     public record Create(
             RequestId id,
             ObjectKind kind,
@@ -82,7 +82,7 @@ public final class ContentRequests {
             if (templating.isPresent() && !templating.get().equals(ContentVersion.GOLANG)) {
                 return Optional.of(Refusal.of(
                         Refusal.Kind.INVALID,
-                        "unrecognized template type " + templating.get() + ": there is " + ContentVersion.GOLANG));
+                        "unrecognized template type " + templating.get() + ": the only supported type is " + ContentVersion.GOLANG));
             }
             int limit = kind == ObjectKind.SECRET ? Limits.SECRET_BYTES : Limits.CONFIG_BYTES;
             if (content.size() == 0 || content.size() >= limit) {
@@ -94,13 +94,13 @@ public final class ContentRequests {
         }
     }
 
-    /** What became of one removal; {@code error} empty: it is removed. */
+    /** The result of one removal. An empty {@code error} means success. */
     public record Removal(String nameOrId, Optional<String> error) {}
 
-    /** Removes secrets, or configs; each that cannot be is answered for itself. */
+    /** Removes secrets or configs. Each failed removal gets its own error. */
     public record Remove(RequestId id, ObjectKind kind, List<String> namesOrIds, boolean stepwise)
             implements Request<List<Removal>> {
-        /** Not as a step of {@code docker stack rm}. */
+        /** A removal that is not a step of {@code docker stack rm}. */
         public Remove(RequestId id, ObjectKind kind, List<String> namesOrIds) {
             this(id, kind, namesOrIds, false);
         }
@@ -135,14 +135,14 @@ public final class ContentRequests {
         }
     }
 
-    /** All of them went. */
+    /** Returns a successful result for each name. */
     static List<Removal> removed(List<String> namesOrIds) {
         return namesOrIds.stream()
                 .map(name -> new Removal(name, Optional.empty()))
                 .toList();
     }
 
-    /** Names of the services whose current spec names the secret or config. */
+    /** Returns the names of the services whose current spec references the secret or config. */
     public static List<String> users(
             ClusterState state, String name, Function<ServiceSpec, List<FileReference>> files) {
         return state.services()

@@ -14,10 +14,10 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Seals the contents of secrets with a key of the cluster, and tells versions of contents apart.
+ * Encrypts secrets with a cluster key, and computes the versions of secrets and configs.
  *
- * <p>Sealed form: 12 bytes of nonce, then AES-256-GCM of the content with the secret's name as associated data, so that
- * one secret's content cannot be put under another's name.
+ * <p>The encrypted form is a 12-byte nonce followed by the AES-256-GCM ciphertext. The secret's name is the associated
+ * data, so one secret's value cannot be moved to another name.
  */
 public final class ContentVault {
     private static final int NONCE = 12;
@@ -27,13 +27,17 @@ public final class ContentVault {
     private final byte[] sealingKey;
     private final byte[] versionKey;
 
-    /** @param contentKey the cluster's key, 32 bytes; each use has a key of its own made from it */
+    /**
+     * Creates a vault.
+     *
+     * @param contentKey the cluster's 32-byte key, from which a separate key is derived for each purpose
+     */
     public ContentVault(Bytes contentKey) {
         this.sealingKey = derived(contentKey, "seal secrets");
         this.versionKey = derived(contentKey, "version secrets");
     }
 
-    /** A new key for a new cluster. */
+    /** Generates the content key for a new cluster. */
     public static Bytes newKey() {
         var key = new byte[32];
         new SecureRandom().nextBytes(key);
@@ -65,18 +69,18 @@ public final class ContentVault {
             System.arraycopy(sealed, 0, whole, NONCE, sealed.length);
             return Bytes.of(whole);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("AES-GCM failed to seal", e);
+            throw new IllegalStateException("AES-GCM encryption failed", e);
         }
     }
 
-    /** The content again; a sealed form that was changed, or is of another name or cluster, is a fault of ours. */
+    /** Decrypts a secret. Ciphertext that was modified, or belongs to another name or cluster, indicates a bug. */
     public byte[] open(String name, Bytes sealed) {
         var whole = sealed.toArray();
         try {
             return cipher(Cipher.DECRYPT_MODE, name, Arrays.copyOf(whole, NONCE))
                     .doFinal(whole, NONCE, whole.length - NONCE);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("secret " + name + " cannot be opened with the cluster's key", e);
+            throw new IllegalStateException("cannot decrypt secret " + name + " with the cluster's key", e);
         }
     }
 

@@ -10,8 +10,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * The id of what a request makes. From the request's own id, which nobody else knows: whoever asks again, because the answer
- * was not heard, gets the same.
+ * Derives the ID of a new object from the request ID, which only the caller knows. A retry after a lost response
+ * therefore gets the same ID.
  */
 public final class DerivedId {
     private static final int LENGTH = 25;
@@ -23,7 +23,7 @@ public final class DerivedId {
     public static String of(ClusterState state, String requestId) throws StatusException {
         if (requestId.isEmpty()) {
             throw Status.INVALID_ARGUMENT
-                    .withDescription("whoever wants a certificate must say a request id")
+                    .withDescription("a certificate request must include a request ID")
                     .asException();
         }
         var cluster = state.settings().id().orElseThrow().value();

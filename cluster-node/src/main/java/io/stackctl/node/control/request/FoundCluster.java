@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The first transaction of a cluster: its settings and its first node.
+ * The first transaction of a cluster, which creates its settings and its first node.
  *
- * @param address where other nodes will reach this one
- * @param unlockKey empty when its managers do not lock themselves
- * @param dataPathPort UDP port on which every node takes packets of other nodes' containers
- * @param dataPathRange from which each node has an address between nodes
- * @param wireguardPort UDP port on which every node takes the packets of encrypted networks; 0 for the usual one
+ * @param address the address that this node advertises to other nodes
+ * @param unlockKey empty if autolock is off
+ * @param dataPathPort the UDP port for overlay network traffic
+ * @param dataPathRange the range from which each node gets its transit address
+ * @param wireguardPort the UDP port for encrypted network traffic; 0 for the default
  */
 public record FoundCluster(
         RequestId id,
@@ -47,7 +47,7 @@ public record FoundCluster(
         Subnet dataPathRange,
         int wireguardPort)
         implements Request<Boolean> {
-    /** Docker's words. */
+    /** Docker's message. */
     public static final String ALREADY_MEMBER =
             "This node is already part of a swarm. Use \"stackctl swarm leave\" to leave"
                     + " this swarm and join another one.";
@@ -56,7 +56,7 @@ public record FoundCluster(
         addressPools = List.copyOf(addressPools);
     }
 
-    /** With Docker's port for the packets of containers. */
+    /** Uses the default data path settings, including Docker's port for overlay network traffic. */
     public FoundCluster(
             RequestId id,
             ClusterId cluster,
@@ -92,7 +92,7 @@ public record FoundCluster(
 
     @Override
     public String reason() {
-        return "found cluster " + cluster;
+        return "initialize cluster " + cluster;
     }
 
     @Override

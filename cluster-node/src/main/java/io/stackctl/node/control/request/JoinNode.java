@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A machine that showed a join token becomes a node.
+ * Adds a node that presented a valid join token.
  *
- * @param address where others reach it, HOST:PORT
- * @param heapBytes as of {@link Node.Description}
+ * @param address the advertised address, as HOST:PORT
+ * @param heapBytes see {@link Node.Description}
  */
 public record JoinNode(
         RequestId id,
@@ -32,18 +32,18 @@ public record JoinNode(
         implements Request<Boolean> {
     @Override
     public String reason() {
-        return "join of node " + node;
+        return "join node " + node;
     }
 
     @Override
     public Planned<Boolean> plan(ClusterState state, Context context) {
         if (state.nodes().contains(node)) {
             return new Planned.Refused<>(
-                    Refusal.of(Refusal.Kind.ALREADY_EXISTS, "node " + node + " has joined already"));
+                    Refusal.of(Refusal.Kind.ALREADY_EXISTS, "node " + node + " has already joined"));
         }
         if (state.nodes().size() >= NodeLimits.NODES) {
             return new Planned.Refused<>(
-                    Refusal.of(Refusal.Kind.CONFLICT, "a cluster has " + NodeLimits.NODES + " nodes at most"));
+                    Refusal.of(Refusal.Kind.CONFLICT, "the cluster has reached its limit of " + NodeLimits.NODES + " nodes"));
         }
         var description = new Node.Description(
                 hostname, new Platform("", ""), 0, 0, Immutable.emptyMap(), 1, Optional.empty(), heapBytes);

@@ -10,7 +10,11 @@ import io.stackctl.plan.ObjectKind;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Gives a secret or config other labels; gives its id. {@code content}: its full id. */
+/**
+ * Replaces the labels of a secret or config, and returns its ID.
+ *
+ * @param content the full ID of the secret or config
+ */
 public record LabelContent(RequestId id, ObjectKind kind, String content, SortedMap<String, String> labels)
         implements Request<String> {
     @Override

@@ -15,14 +15,17 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Adds registry credentials to the changes of a request. Each service's credentials are sealed under its own name. */
+/**
+ * Adds registry credentials to the changes of a request. Each service's credentials are encrypted under its own name.
+ */
 final class LoginChanges {
     private LoginChanges() {}
 
     /**
-     * A pre-deploy job or a {@code run} that the request creates inherits the credentials of the service that it was derived from.
+     * A pre-deploy job or a {@code run} that the request creates inherits the credentials of the service that it was
+     * derived from.
      *
-     * @param given those that came with the request, by service name and registry
+     * @param given the credentials sent with the request, by service name and registry
      */
     static List<Change> with(
             ClusterState before, List<Change> planned, SortedMap<String, SortedMap<String, SealedLogin>> given) {

@@ -6,7 +6,7 @@ import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.plan.LoginPlans;
 import java.nio.charset.StandardCharsets;
 
-/** Seals logins to registries as the contents of secrets are, each for one service and one registry. */
+/** Encrypts registry credentials in the same way as secrets, each bound to one service and one registry. */
 public final class LoginVault {
     private final ContentVault vault;
 
@@ -17,10 +17,14 @@ public final class LoginVault {
     public static LoginVault of(ClusterState state) {
         return new LoginVault(new ContentVault(state.settings()
                 .contentKey()
-                .orElseThrow(() -> new IllegalStateException("a cluster with services has a content key"))));
+                .orElseThrow(() -> new IllegalStateException("a cluster with services must have a content key"))));
     }
 
-    /** {@code service}: its name, which it keeps when a stack goes back and it is made anew. */
+    /**
+     * Encrypts credentials.
+     *
+     * @param service the service name, which stays the same when a rollback recreates the service
+     */
     public SealedLogin seal(String service, String registry, RegistryLogin login) {
         var name = name(service, registry);
         var bytes = login.encoded().getBytes(StandardCharsets.UTF_8);
@@ -32,7 +36,10 @@ public final class LoginVault {
                 new String(vault.open(name(service, registry), login.sealed()), StandardCharsets.UTF_8));
     }
 
-    /** As above, and also opens the credentials of a pre-deploy job that b0a0f09 sealed under the name of the job's service. */
+    /**
+     * Decrypts credentials. Also accepts a pre-deploy job's credentials that version b0a0f09 encrypted under the name
+     * of the job's service.
+     */
     public RegistryLogin open(ClusterState state, String service, String registry, SealedLogin login) {
         try {
             return open(service, registry, login);
@@ -53,7 +60,7 @@ public final class LoginVault {
         }
     }
 
-    /** No secret has such a name. */
+    /** Cannot collide with a secret name. */
     private static String name(String service, String registry) {
         return "login/" + service + "/" + registry;
     }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finds the one object that a user names, in the order of {@link Matches}. */
+/** Resolves a name or ID to a single object, with the precedence of {@link Matches}. */
 public final class Lookup {
     private Lookup() {}
 
@@ -33,7 +33,7 @@ public final class Lookup {
                 nameOrId);
     }
 
-    /** By full name alone. */
+    /** Finds a service by its full name only. */
     public static Optional<Service> named(ClusterState state, String name) {
         return state.services()
                 .values()
@@ -41,7 +41,7 @@ public final class Lookup {
                 .findFirst();
     }
 
-    /** Of those of one name the newest: the others are there for services that still use them. */
+    /** If several secrets have the name, returns the newest. The others are kept for services that still use them. */
     public static Optional<StoredSecret> secret(ClusterState state, String nameOrId) {
         return one(
                 () -> state.secrets()
@@ -52,7 +52,7 @@ public final class Lookup {
                 nameOrId);
     }
 
-    /** Of those of one name the newest, as for secrets. */
+    /** If several configs have the name, returns the newest. */
     public static Optional<StoredConfig> config(ClusterState state, String nameOrId) {
         return one(
                 () -> state.configs()

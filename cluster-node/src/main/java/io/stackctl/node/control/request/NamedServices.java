@@ -10,31 +10,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one name stands for: all services of a stack, or one service by its name or id.
+ * The services that a name refers to: all services of a stack, or one service by name or ID.
  *
- * @param stack where the name is a stack's
+ * @param stack present if the name refers to a stack
  */
 public record NamedServices(String name, Optional<Stack> stack, List<Service> services) {
     public NamedServices {
         services = List.copyOf(services);
     }
 
-    /** Why a name stands for nothing, or for two things; empty when it is clear. */
+    /** Returns a refusal if the name is unknown or ambiguous. */
     static Optional<Refusal> problem(ClusterState state, String name) {
         var stack = StackPhase.find(state, name, false);
         var named = Lookup.named(state, name);
         if (stack.isPresent() && named.isPresent() && !named.get().stack().equals(stack.map(Stack::id))) {
             return Optional.of(Refusal.of(
                     Refusal.Kind.INVALID,
-                    "there is a stack \"" + name + "\" and a service of that name: name the service by its ID, "
-                            + named.get().id()));
+                    "\"" + name + "\" is the name of both a stack and a service: refer to the service by its ID, " + named.get().id()));
         }
         return stack.isPresent() || Lookup.service(state, name).isPresent()
                 ? Optional.empty()
                 : Optional.of(Refusal.of(Refusal.Kind.NOT_FOUND, ServiceOperations.unknown(state, name)));
     }
 
-    /** Without services when the name stands for nothing. */
+    /** Resolves a name. The result has no services if the name is unknown. */
     public static NamedServices of(ClusterState state, String name) {
         var stack = StackPhase.find(state, name, false);
         var services = stack.map(found -> StackPhase.services(state, found).stream()

@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Making and removing networks that belong to no stack. Rules and texts: Docker's. */
+/** Requests that create and remove standalone networks. Rules and messages follow Docker. */
 public final class NetworkRequests {
     private NetworkRequests() {}
 
-    /** Makes a network; gives its id, or nothing when the request had been carried out before. */
+    /** Creates a network. Returns its ID, or empty for a retry of a completed request. */
     public record Create(RequestId id, NetworkSpec spec) implements Request<Optional<String>> {
         @Override
         public String reason() {
@@ -52,10 +52,10 @@ public final class NetworkRequests {
         }
     }
 
-    /** Removes networks; each that cannot be is answered for itself. */
+    /** Removes networks. Each failed removal gets its own error. */
     public record Remove(RequestId id, List<String> namesOrIds, boolean stepwise)
             implements Request<List<ContentRequests.Removal>> {
-        /** Not as a step of {@code docker stack rm}. */
+        /** A removal that is not a step of {@code docker stack rm}. */
         public Remove(RequestId id, List<String> namesOrIds) {
             this(id, namesOrIds, false);
         }

@@ -23,18 +23,23 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What operators want of nodes. */
+/** Requests that update and remove nodes. */
 public final class NodeRequests {
     private NodeRequests() {}
 
-    /** {@code id}: of the node, in full. {@code changed}: it was not so before. */
+    /**
+     * The result of a node update.
+     *
+     * @param id the node's full ID
+     * @param changed whether the update changed anything
+     */
     public record Changed(String id, boolean changed) {}
 
     private static <T> Request.Planned<T> refused(Refusal.Kind kind, String sentence) {
         return new Request.Planned.Refused<>(Refusal.of(kind, sentence));
     }
 
-    /** Nobody, or nobody knows who. */
+    /** Returns the refusal for a name that matches no node or several nodes. */
     private static <T> Request.Planned<T> notOne(NodesNamed found) {
         return found.ambiguity()
                 .<Request.Planned<T>>map(sentence -> refused(Refusal.Kind.INVALID, sentence))
@@ -42,10 +47,10 @@ public final class NodeRequests {
     }
 
     /**
-     * What is empty stays as it is.
+     * Updates a node. An empty value leaves its field unchanged.
      *
-     * @param force demote a manager also when those that are left are no majority
-     * @param answering managers that take part in what is decided now
+     * @param force demote a manager even if the remaining managers would have no quorum
+     * @param answering the managers that are currently reachable
      */
     public record Update(
             RequestId id,
@@ -65,7 +70,7 @@ public final class NodeRequests {
 
         @Override
         public String reason() {
-            return "update of node " + node;
+            return "update node " + node;
         }
 
         @Override
@@ -112,7 +117,10 @@ public final class NodeRequests {
         }
     }
 
-    /** Whether enough of the managers that stay answer: else nothing could be decided any more, not even to undo it. */
+    /**
+     * Whether the remaining managers would have a quorum. Without one, nothing could be committed, not even a change
+     * that undoes the demotion.
+     */
     public static boolean canDecideWithout(ClusterState state, Node demoted, SortedSet<NodeId> answering) {
         var left = state.nodes()
                 .values()
@@ -131,11 +139,11 @@ public final class NodeRequests {
                         == 1;
     }
 
-    /** Takes a node out of the cluster; its certificate is good for nothing from then on. */
+    /** Removes a node from the cluster, which invalidates its certificate. */
     public record Remove(RequestId id, String node, boolean force) implements Request<String> {
         @Override
         public String reason() {
-            return "removal of node " + node;
+            return "remove node " + node;
         }
 
         @Override
@@ -162,9 +170,9 @@ public final class NodeRequests {
         }
 
         /**
-         * Managers that do not know the node would take it for a new one, by a certificate that holds still; it may be from
-         * before lives were made shorter. One that was a manager may have the authority's key on its disk, and certify itself
-         * whenever it is powered on.
+         * Returns how long a removed node stays blocked. Without the block, managers would accept it as a new node
+         * while its certificate is valid, and that certificate may predate a reduction of the certificate lifetime. A
+         * former manager may have the CA key on disk and can issue itself a certificate at any time.
          */
         private static Duration shutOut(ClusterState state, Node gone) {
             if (gone.incarnation() > 1) {

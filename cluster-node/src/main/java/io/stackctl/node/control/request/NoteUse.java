@@ -9,9 +9,9 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.control.loop.Request;
 import java.util.List;
 
-/** Has the events of all managers tell that somebody uses the container of a task. */
+/** Records an access to a task's container, so that it appears in the events of all managers. */
 public record NoteUse(RequestId id, TaskKey task, String use, String user) implements Request<Revision> {
-    /** The first log format in which it can be said. */
+    /** The first log format that can store this change. */
     private static final int FORMAT = 3;
 
     @Override

@@ -17,14 +17,18 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Does the same to all services that are named, or to none when a name is wrong. */
+/** Applies one operation to all named services, or to none if any name is invalid. */
 public record OperateServices(RequestId id, ServiceOperations.Operation operation, List<String> names)
         implements Request<OperateServices.Done> {
     public OperateServices {
         names = List.copyOf(names);
     }
 
-    /** {@code changed}: those that were not so already; empty when the request had been carried out before. */
+    /**
+     * The result of the operation.
+     *
+     * @param changed the services that were changed; empty for a retry of a completed request
+     */
     public record Done(Revision revision, Optional<SortedSet<ServiceId>> changed) {}
 
     @Override

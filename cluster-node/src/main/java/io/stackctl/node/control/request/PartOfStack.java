@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A request for one object, as a part of a deploy that comes call by call.
+ * Wraps a request for one object of a stack that is being deployed one API call at a time.
  *
- * @param stack the name of the one that is deployed
- * @param removes whether the object goes
+ * @param stack the name of the stack
+ * @param removes whether the request removes the object
  */
 public record PartOfStack<T>(Request<T> request, String stack, boolean removes) implements Request<T> {
     @Override

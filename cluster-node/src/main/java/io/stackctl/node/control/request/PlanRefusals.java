@@ -29,11 +29,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The one place where the planner's reasons become the answer to a request. */
+/** Converts the planner's refusal reasons into the refusal of a request. */
 public final class PlanRefusals {
     private PlanRefusals() {}
 
-    /** All reasons in one answer; the worst decides what a program may do about it. */
+    /**
+     * Combines all reasons into one refusal. Its kind is CANNOT_BE_PLACED if all reasons concern placement, and
+     * otherwise the kind of the first reason.
+     */
     public static Refusal refusal(List<io.stackctl.plan.Refusal> reasons) {
         var unplaceable = reasons.stream()
                 .filter(Unplaceable.class::isInstance)

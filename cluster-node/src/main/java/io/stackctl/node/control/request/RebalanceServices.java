@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Has tasks replaced on nodes with fewer of them.
+ * Moves tasks to nodes that have fewer tasks.
  *
- * @param names of stacks and services; none for all
- * @param dryRun only tells which
+ * @param names stack and service names; empty for all services
+ * @param dryRun only report the moves
  */
 public record RebalanceServices(RequestId id, List<String> names, boolean dryRun)
         implements Request<RebalanceServices.Done> {
@@ -24,7 +24,11 @@ public record RebalanceServices(RequestId id, List<String> names, boolean dryRun
         names = List.copyOf(names);
     }
 
-    /** {@code staying}: services whose tasks are not moved, and why. */
+    /**
+     * The result of a rebalance.
+     *
+     * @param staying the services whose tasks are not moved, each with the reason
+     */
     public record Done(Revision revision, List<Move> moves, List<String> staying) {
         public Done {
             moves = List.copyOf(moves);
@@ -32,7 +36,7 @@ public record RebalanceServices(RequestId id, List<String> names, boolean dryRun
         }
     }
 
-    /** {@code from}, {@code to}: host names. */
+    /** A task move. {@code from} and {@code to} are host names. */
     public record Move(String task, String name, String from, String to) {}
 
     @Override

@@ -13,18 +13,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a cluster becomes when it is restored: one of its managers is there again, on a new disk and perhaps another
- * machine; the other managers are not. Stacks, workers, keys and tokens are as they were.
+ * The cluster state after a restore. One manager returns, with a new disk and possibly on a different host, and the
+ * other managers are removed. Stacks, workers, keys and tokens are unchanged.
  *
- * @param self the manager that this machine is now
- * @param dropped managers that were in the backup
+ * @param self the manager that this node becomes
+ * @param dropped the other managers in the backup
  */
 public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
     public RestoredState {
         dropped = List.copyOf(dropped);
     }
 
-    /** The user named a node that cannot be restored; the message says what can. */
+    /** Thrown if the user named a node that cannot be restored. The message lists the valid choices. */
     public static final class NotInBackup extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -34,10 +34,11 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
     }
 
     /**
-     * The cluster of a backup with one manager.
+     * Converts a backup's state into a cluster with a single manager.
      *
-     * @param wanted id or name of the manager to be; {@code usual}: when the user named none
-     * @param address where it will be reached, HOST:PORT
+     * @param wanted the ID or name of the manager to restore
+     * @param usual the manager to restore if the user named none
+     * @param address the advertised address, as HOST:PORT
      */
     public static RestoredState of(
             ClusterState backup, Optional<String> wanted, NodeId usual, String address, Instant now)
@@ -46,7 +47,7 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
         var before = found.only()
                 .orElseThrow(() -> new NotInBackup(found.ambiguity()
                         .orElseGet(() ->
-                                "the backup has no manager " + found.name() + "; it has " + names(managers(backup)))));
+                                "the backup has no manager " + found.name() + "; its managers are " + names(managers(backup)))));
         var self = new Node(
                 before.id(),
                 before.incarnation() + 1,

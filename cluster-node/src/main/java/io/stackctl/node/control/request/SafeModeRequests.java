@@ -3,7 +3,9 @@ package io.stackctl.node.control.request;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.SafeMode;
 
-/** The requests that a leader in safe mode accepts: removals, and those without which a manager cannot come up. */
+/**
+ * The requests that a leader in safe mode accepts: removals, and the requests that a manager needs in order to start.
+ */
 public final class SafeModeRequests implements SafeMode {
     @Override
     public boolean permits(Request<?> request) {

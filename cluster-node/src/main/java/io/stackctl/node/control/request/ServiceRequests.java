@@ -22,11 +22,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Making, changing and removing single services. Rules and texts: Docker's. */
+/** Requests that create, update and remove individual services. Rules and messages follow Docker. */
 public final class ServiceRequests {
     private ServiceRequests() {}
 
-    /** {@code service}: as it is after the request; empty when the request had been carried out before. */
+    /**
+     * The result of a service request.
+     *
+     * @param service the service after the request; empty for a retry of a completed request
+     */
     public record Done(
             Revision revision,
             Optional<Service> service,
@@ -122,7 +126,7 @@ public final class ServiceRequests {
         }
     }
 
-    /** Removes services; each that is not there is answered for itself. */
+    /** Removes services. Each unknown service gets its own error. */
     public record Remove(RequestId id, List<String> namesOrIds) implements Request<List<ContentRequests.Removal>> {
         @Override
         public String reason() {

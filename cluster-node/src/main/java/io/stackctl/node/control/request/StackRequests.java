@@ -25,14 +25,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Deploying and removing whole stacks: each is one transaction, all of it or none of it. */
+/** Requests that deploy and remove whole stacks. Each request is one atomic transaction. */
 public final class StackRequests {
     private StackRequests() {}
 
-    /** What a deploy came to; the plan is empty when the request had been carried out before. */
+    /** The result of a deploy. The plan is empty for a retry of a completed request. */
     public record Deployed(Revision revision, Optional<StackPlan> plan) {}
 
-    /** {@code logins}: to be kept, by service and registry. */
+    /**
+     * Deploys a stack.
+     *
+     * @param logins the registry credentials to store, by service and registry
+     */
     public record Deploy(
             RequestId id,
             StackSpec stack,
@@ -60,7 +64,7 @@ public final class StackRequests {
             return planned(StackPlanner.deploy(state, stack, options, contents, world), state, logins);
         }
 
-        /** What it would do to that state; the very plan that would be carried out. */
+        /** Returns the exact plan that the deploy would apply to that state. */
         public io.stackctl.plan.Planned preview(ClusterState state) {
             var world = new PlanContext(state.at(), new RandomIds(), author, message, gitRevision);
             return StackPlanner.plan(state, stack, options, contents, world);
@@ -86,11 +90,15 @@ public final class StackRequests {
         };
     }
 
-    /** A whole stack goes back. {@code to}: a kept revision; without one the newest before that settled. */
+    /**
+     * Rolls back a whole stack.
+     *
+     * @param to a retained revision; if empty, the newest earlier revision that settled
+     */
     public record Rollback(
             RequestId id, String stack, Optional<Long> to, String author, String message, boolean allowPending)
             implements Request<Deployed> {
-        /** Refused if no known node can run a task. */
+        /** A rollback that is refused if no known node can run one of its tasks. */
         public Rollback(RequestId id, String stack, Optional<Long> to, String author, String message) {
             this(id, stack, to, author, message, false);
         }
@@ -112,17 +120,20 @@ public final class StackRequests {
         }
     }
 
-    /** One stack that goes, with the objects that go with it; none when there was no such stack. */
+    /** The removal of one stack and its objects. The steps are empty if the stack did not exist. */
     public record Removal(String stack, Optional<List<PlanStep>> steps) {}
 
-    /** What a removal came to, stack by stack; empty when the request had been carried out before. */
+    /** The result of a removal, per stack. The list is empty for a retry of a completed request. */
     public record Removed(Revision revision, List<Removal> removals) {
         public Removed {
             removals = List.copyOf(removals);
         }
     }
 
-    /** Stacks that are not there are told, and do not keep the others from going; one that is refused does. */
+    /**
+     * Removes stacks. An unknown stack is reported and does not block the others; a refused removal fails the whole
+     * request.
+     */
     public record Remove(RequestId id, List<String> names) implements Request<Removed> {
         @Override
         public String reason() {

@@ -12,16 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One manager goes on alone: the others are no longer in the cluster, and their tasks are replaced as those of any node
- * that was removed. Answers with the managers that went.
+ * Makes one manager the only manager. The others are removed from the cluster, and their tasks are replaced as for any
+ * removed node. Returns the removed managers.
  *
- * <p>They may come back with their old data, as voters of a majority that this manager was one of, and lead it. So they are
- * shut out, and for good: they have the authority's key, and certify themselves for as long as they run.
+ * <p>The removed managers could return with their old data, form a quorum of the old configuration and elect a leader.
+ * They are therefore blocked permanently: they have the CA key and can keep issuing certificates to themselves.
  */
 public record StandAlone(RequestId id, NodeId survivor) implements Request<List<Node>> {
     @Override
     public String reason() {
-        return "manager " + survivor + " goes on alone";
+        return "recover with " + survivor + " as the only manager";
     }
 
     @Override
@@ -30,14 +30,14 @@ public record StandAlone(RequestId id, NodeId survivor) implements Request<List<
         return new Planned.Accepted<>(without(state, gone, context.now()), _ -> gone);
     }
 
-    /** What takes managers out that were never told. */
+    /** Returns the changes that remove managers without their cooperation. */
     static List<Change> without(ClusterState state, List<Node> gone, Instant now) {
         var changes = new ArrayList<Change>();
         var settings = state.settings();
         for (var node : gone) {
             changes.add(new Change.RemoveNode(node.id()));
-            // For ever: they have the authority's key and certify themselves, and a node that nobody remembers may be
-            // new.
+            // Block permanently: they can issue their own certificates with the CA key, and an unknown node would be
+            // accepted as new.
             settings = settings.withRemovedNode(node.id(), Instant.MAX, now);
         }
         if (!gone.isEmpty()) {
@@ -46,7 +46,7 @@ public record StandAlone(RequestId id, NodeId survivor) implements Request<List<
         return changes;
     }
 
-    /** The managers besides one. */
+    /** Returns all managers except the survivor. */
     static List<Node> others(ClusterState state, NodeId survivor) {
         return state.nodes()
                 .values()
@@ -54,7 +54,7 @@ public record StandAlone(RequestId id, NodeId survivor) implements Request<List<
                 .toList();
     }
 
-    /** They are gone; who they were is forgotten. */
+    /** A retry returns no managers, because the state no longer records which were removed. */
     @Override
     public List<Node> again(Answered answered) {
         return List.of();

@@ -5,7 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.store.UnlockKey;
 import java.util.Optional;
 
-/** The unlock key in the cluster's state: sealed as secrets are, under a name that no secret can have. */
+/** Stores the unlock key in the cluster state, encrypted like a secret under a name that no secret can have. */
 public final class UnlockKeys {
     private static final String NAME = "unlock key of managers";
 
@@ -15,7 +15,7 @@ public final class UnlockKeys {
         return new ContentVault(contentKey).seal(NAME, key.key().toArray());
     }
 
-    /** With what managers lock their disks; empty when they do not. */
+    /** Returns the key that managers lock their data with, or empty if autolock is off. */
     public static Optional<UnlockKey> of(ClusterState state) {
         return state.trust()
                 .flatMap(trust -> trust.unlockKey())

@@ -1,4 +1,4 @@
-/** Requests that change the cluster, each as the changes that it asks for. */
+/** Requests that change the cluster. Each request plans its own changes. */
 @NullMarked
 package io.stackctl.node.control.request;
 

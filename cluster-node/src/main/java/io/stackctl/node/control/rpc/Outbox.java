@@ -7,10 +7,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /*
- * gRPC's observer is not safe for two threads and buffers without end when a peer reads slowly. The lock guards both:
- * one sender at a time, and none while the transport is full.
+ * gRPC's observer is not thread-safe, and it buffers without limit when the receiver is slow. The lock addresses both:
+ * only one thread sends at a time, and none sends while the transport is full.
  */
-/** The sending side of one stream, for several threads, at the speed of the peer. */
+/** The thread-safe sending side of a stream, with backpressure from the receiver. */
 public final class Outbox<M> {
     private final ServerCallStreamObserver<M> observer;
     private final ReentrantLock lock = new ReentrantLock();
@@ -19,14 +19,14 @@ public final class Outbox<M> {
     private boolean over;
 
     /**
-     * To be made in the call's own method. That has to return, for grpc tells nobody before that the client has gone or
-     * takes more.
+     * Must be constructed in the RPC method. That method must then return, because gRPC reports neither cancellation
+     * nor readiness until it does.
      */
     public Outbox(ServerCallStreamObserver<M> observer) {
         this(observer, () -> {});
     }
 
-    /** {@code cancelled} runs when the client has gone. */
+    /** Like the constructor above. {@code cancelled} runs when the client disconnects. */
     public Outbox(ServerCallStreamObserver<M> observer, Runnable cancelled) {
         this.observer = observer;
         this.cancelled = cancelled;
@@ -35,9 +35,9 @@ public final class Outbox<M> {
     }
 
     /**
-     * Sends when the peer can take it.
+     * Sends a message once the receiver is ready.
      *
-     * @return false when the stream is over, or the peer took nothing for {@code limit}
+     * @return false if the stream has ended, or the receiver was not ready within {@code limit}
      */
     public boolean send(M message, Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
@@ -69,7 +69,7 @@ public final class Outbox<M> {
         }
     }
 
-    /** Ends the stream for good; nothing happens when it is over already. */
+    /** Ends the stream. Does nothing if it has already ended. */
     public void complete() {
         close(null);
     }

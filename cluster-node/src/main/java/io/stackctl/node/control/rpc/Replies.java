@@ -23,18 +23,18 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one place where outcomes become answers of the protocol. */
+/** Converts outcomes into gRPC responses and errors. */
 public final class Replies {
     private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
 
-    /** Work that ends in an answer or in a status of the protocol. */
+    /** Work that produces a response or fails with a gRPC status. */
     public interface Work<R> {
         R run() throws StatusException, DecodeException, InterruptedException;
     }
 
     private Replies() {}
 
-    /** Runs the work on the caller's (virtual) thread and answers with what it gives. */
+    /** Runs the work on the caller's (virtual) thread and responds with its result. */
     public static <R> void answer(StreamObserver<R> observer, Work<R> work) {
         R reply;
         try {
@@ -65,12 +65,12 @@ public final class Replies {
         return Status.INTERNAL.withDescription(bug.forClient()).asException();
     }
 
-    /** What somebody reads whose tool has asked again and again, and got no answer. */
+    /** Returns the message that a user sees when the CLI's retries did not establish the outcome of a request. */
     public static String unknown(String why) {
-        return "it is not known whether this was done (" + why + "): look, then run it again";
+        return "the outcome of this request is unknown (" + why + "): check whether it was applied, and run it again if not";
     }
 
-    /** Waits for what the loop says. */
+    /** Waits for the outcome from the control loop. */
     public static <T> T await(CompletableFuture<Outcome<T>> outcome) throws StatusException, InterruptedException {
         try {
             return switch (outcome.get(LoopLimits.REQUEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -82,14 +82,14 @@ public final class Replies {
             };
         } catch (TimeoutException e) {
             throw Status.ABORTED
-                    .withDescription(unknown("the cluster did not answer in time"))
+                    .withDescription(unknown("the cluster did not respond in time"))
                     .asException();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("an outcome is never exceptional", e);
+            throw new IllegalStateException("an outcome future never completes exceptionally", e);
         }
     }
 
-    /** As {@link #await(CompletableFuture)}; a manager that does not lead says who does. */
+    /** Like {@link #await(CompletableFuture)}, but a follower's error includes the leader's address. */
     public static <T> T await(CompletableFuture<Outcome<T>> outcome, Supplier<Optional<String>> leader)
             throws StatusException, InterruptedException {
         try {
@@ -102,7 +102,11 @@ public final class Replies {
         }
     }
 
-    /** {@code address}: of the manager that leads, when it is known. */
+    /**
+     * Returns the error for a call that needs the leader.
+     *
+     * @param address the leader's address, if known
+     */
     public static StatusException notTheLeader(Optional<String> address) {
         if (address.isEmpty()) {
             return noLeader();
@@ -110,13 +114,13 @@ public final class Replies {
         var trailers = new Metadata();
         trailers.put(ProblemTrailer.KEY, problem(ProblemKind.PROBLEM_KIND_NOT_THE_LEADER, List.of(address.get())));
         return Status.UNAVAILABLE
-                .withDescription("this manager does not lead; " + address.get() + " does")
+                .withDescription("this manager is not the leader; the leader is " + address.get())
                 .asException(trailers);
     }
 
     public static StatusException noLeader() {
         return Status.UNAVAILABLE
-                .withDescription("the cluster has no leader at this moment; it elects one within seconds")
+                .withDescription("the cluster currently has no leader; an election normally completes within seconds")
                 .asException();
     }
 

@@ -1,4 +1,4 @@
-/** Tools of all calls: streams with a limit, errors, times. */
+/** Shared gRPC support: bounded streams, errors and timeouts. */
 @NullMarked
 package io.stackctl.node.control.rpc;
 

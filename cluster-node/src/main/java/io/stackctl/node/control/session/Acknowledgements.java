@@ -4,30 +4,31 @@ import io.stackctl.cluster.Revision;
 import java.util.Optional;
 
 /**
- * How far one node follows. Revisions that bring it nothing are not sent, and count once it follows all that was. The lock is between the
- * thread that sends and the one that hears: an answer to one picture must never count for the next.
+ * Tracks the revision that one node has applied. Revisions that change nothing for the node are not sent, and count as
+ * applied once the node has applied everything that was sent. The lock synchronizes the sending and receiving threads,
+ * so that the acknowledgement of one desired node state never counts for the next.
  */
 final class Acknowledgements {
     private Revision sent = Revision.ZERO;
 
-    /** Up to here nothing has changed for the node since what was sent. */
+    /** The latest revision that has no changes for the node since the last revision sent. */
     private Revision same = Revision.ZERO;
 
     private Revision acknowledged = Revision.ZERO;
 
-    /** That revision has news for the node. */
+    /** Records that a revision with changes is being sent to the node. */
     synchronized void sending(Revision revision) {
         sent = revision;
         same = revision;
     }
 
-    /** That revision has none. Returns it when the node follows it by that. */
+    /** Records a revision with no changes for the node. Returns it if the node thereby counts as having applied it. */
     synchronized Optional<Revision> skipped(Revision revision) {
         same = revision;
         return acknowledged.compareTo(sent) >= 0 ? Optional.of(revision) : Optional.empty();
     }
 
-    /** The node has applied that revision. Returns the newest that it follows by that. */
+    /** Records that the node has applied a revision. Returns the newest revision that thereby counts as applied. */
     synchronized Revision applied(Revision revision) {
         acknowledged = revision;
         return revision.compareTo(sent) >= 0 && same.compareTo(revision) > 0 ? same : revision;

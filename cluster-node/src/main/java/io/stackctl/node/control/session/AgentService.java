@@ -56,7 +56,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The door for agents: one session for each node, this machine's own like any other. */
+/** The gRPC endpoint for agents. Every node has one session, including this manager's own node. */
 public final class AgentService extends AgentsGrpc.AgentsImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(AgentService.class);
 
@@ -117,13 +117,13 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
         });
     }
 
-    /** What the clocks of nodes said when their sessions began; of those that have one. */
+    /** Returns the clock reading of each connected node from the start of its session. */
     public List<NodeClockMessage> clocks() {
         clocks.keySet().retainAll(sessions.keySet());
         return List.copyOf(clocks.values());
     }
 
-    /** Has nodes try out the ways between them. */
+    /** The connectivity check between nodes. */
     public WaySurvey survey() {
         return survey;
     }
@@ -135,7 +135,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                         .send(ManagerMessage.newBuilder().setProbe(request).build());
     }
 
-    /** Has nodes look at their machines. */
+    /** The host checks on nodes. */
     public HostSurvey hosts() {
         return hosts;
     }
@@ -149,12 +149,12 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                                 .build());
     }
 
-    /** The session of a node, for asking it something. */
+    /** Returns a node's session, for sending it requests. */
     public Optional<AgentSession> session(NodeId node) {
         return Optional.ofNullable(sessions.get(node));
     }
 
-    /** What one agent sends, in its order; gRPC calls one method at a time. */
+    /** Receives one agent's messages in order. gRPC calls one method at a time. */
     private final class Incoming implements StreamObserver<AgentMessage> {
         private final Outbox<ManagerMessage> outbox;
         private final Caller caller;
@@ -205,12 +205,15 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 case HEARTBEAT -> heartbeat(open(), message.getHeartbeat().getNumber());
                 case KIND_NOT_SET ->
                     throw Status.INVALID_ARGUMENT
-                            .withDescription("the agent sent a message that this manager does not know")
+                            .withDescription("the agent sent a message type that this manager does not support")
                             .asException();
             }
         }
 
-        /** The session has heard it by now: what is confirmed is later than what the lease of its node is counted from. */
+        /**
+         * The session has already recorded the heartbeat, so the time from which the leader counts the node's lease is
+         * never earlier than a confirmed heartbeat.
+         */
         private void heartbeat(AgentSession open, long number) {
             if (number > 0 && sessions.get(open.node()) == open) {
                 heartbeats.take(number);
@@ -219,7 +222,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
 
         private AgentSession open() throws StatusException {
             return session.orElseThrow(() -> Status.FAILED_PRECONDITION
-                    .withDescription("a session starts with Hello")
+                    .withDescription("a session must start with Hello")
                     .asException());
         }
 
@@ -254,7 +257,10 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             });
         }
 
-        /** A manager that leads calls itself, and nobody sees from where: without a host it stays where it was. */
+        /**
+         * The leader's own agent connects locally, so its source address is unknown. If it names no host, it keeps its
+         * previous address.
+         */
         private String address(String said, String before) throws StatusException {
             boolean seen = !Caller.host(caller).isEmpty()
                     || PeerAddress.parse(said)
@@ -263,14 +269,12 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             return said.isEmpty() || !seen ? before : CertificateService.address(said, Caller.host(caller));
         }
 
-        /** It goes into the state as it is, so one that is too large costs the session. */
+        /** The description is stored in the cluster state as is, so an oversized description ends the session. */
         private static Node.Description description(NodeDescriptionMessage said)
                 throws StatusException, DecodeException {
             if (said.getSerializedSize() > NodeLimits.DESCRIPTION_BYTES) {
                 throw Status.INVALID_ARGUMENT
-                        .withDescription("the node describes itself in " + said.getSerializedSize() + " bytes, and "
-                                + NodeLimits.DESCRIPTION_BYTES
-                                + " are taken: its engine may have too many labels, or too long ones")
+                        .withDescription("the node's description is " + said.getSerializedSize() + " bytes, but the limit is " + NodeLimits.DESCRIPTION_BYTES + " bytes: its Docker Engine may have too many labels, or labels that are too long")
                         .asException();
             }
             return NodeCodec.fromMessage(said);
@@ -289,7 +293,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 new ClockSkew(here, Instant.EPOCH.plusNanos(sentAt), Duration.ZERO)
                         .warning()
                         .ifPresent(_ -> LOG.warn(
-                                "the clock of node {} says {}, this manager's says {}",
+                                "clock skew: the time on node {} is {}, but the time on this manager is {}",
                                 node,
                                 Instant.EPOCH.plusNanos(sentAt).truncatedTo(ChronoUnit.SECONDS),
                                 here.truncatedTo(ChronoUnit.SECONDS)));
@@ -329,7 +333,8 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
 
         private void over() {
             session.ifPresent(ended -> {
-                // The node hears that its goodbye arrived when the session ends: before that it is told on.
+                // The end of the session tells the node that its goodbye was received, so notify the control loop
+                // first.
                 if (sessions.remove(ended.node(), ended)) {
                     part(ended);
                 }
@@ -341,7 +346,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
         private void part(AgentSession ended) {
             try {
                 loop.tell(new Message.Parted(ended.node(), ended.number(), goodbye, ended.silence()));
-                // Also after a goodbye: the whole machine may be on its way down.
+                // Probe even after a goodbye: the whole host may be shutting down.
                 boolean leaves = goodbye.map(Duration::isZero).orElse(false);
                 if (caller instanceof Caller.Member && !leaves) {
                     prober.probe(ended.node());
@@ -352,12 +357,12 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
         }
     }
 
-    /** From now on a new leadership looks for nodes that do not greet it. */
+    /** Starts probing nodes that do not connect after this manager becomes the leader. */
     public void start() {
         prober.start();
     }
 
-    /** Ends all sessions; agents come back to whoever leads. */
+    /** Ends all sessions. Agents reconnect to the current leader. */
     public void close() {
         prober.close();
         sessions.values().forEach(AgentSession::end);

@@ -27,15 +27,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /*
- * The session tells a node its picture, then what changed in it. It looks at the newest pictures whenever the state
- * moved, so a slow node skips revisions and never falls behind for good.
- *
- * A node acknowledges the revision that its names and load balancers follow. Most revisions change nothing for most
- * nodes: those are not sent. A node that follows all it was told follows them as well, so the session says so in its
- * place. While many revisions come and bring it nothing, it looks at some of them only: else each write would wake the
- * session of every node.
+ * The session sends the full desired node state first, then only changes. It reads the latest state whenever the state
+ * changes, so a slow node skips revisions and never falls permanently behind. A node acknowledges the revision that its
+ * DNS and load balancers have applied. Most revisions change nothing for most nodes and are not sent; if the node has
+ * applied everything sent so far, the session acknowledges them on its behalf. During a burst of such revisions the
+ * session checks only some of them, or every write would wake every node's session.
  */
-/** The manager's end of one node's session: one thread that sends, and the acknowledgements that come back. */
+/** The manager's side of one node's session: a sending thread, and the acknowledgements that the node returns. */
 public final class AgentSession {
     private static final ManagerMessage HEARTBEAT = ManagerMessage.newBuilder()
             .setHeartbeat(Heartbeat.getDefaultInstance())
@@ -54,7 +52,7 @@ public final class AgentSession {
     private final int formats;
     private final OptionalLong term;
     private Revision looked = Revision.ZERO;
-    /** When the newest revision was looked at, if it brought this node nothing. */
+    /** When the latest revision was checked, if it had no changes for this node. */
     private OptionalLong idleLook = OptionalLong.empty();
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
@@ -63,13 +61,13 @@ public final class AgentSession {
     private final Pace pace;
 
     /**
-     * Who is at the other end.
+     * The node at the other end, and its capabilities.
      *
-     * @param remote silence may mean that the node is gone, and nobody says so
-     * @param takesPieces contents may come in pieces
-     * @param takesCommands it runs commands in containers
-     * @param takesHostQuestions it looks at its machine when asked
-     * @param formats the highest log format whose fields it knows: it would refuse a message with others
+     * @param remote whether the node is on another host, where silence may be the only sign that it is gone
+     * @param takesPieces whether it accepts secrets and configs in chunks
+     * @param takesCommands whether it can run commands in containers
+     * @param takesHostQuestions whether it responds to host queries
+     * @param formats the highest log format whose fields it knows; it rejects messages with newer fields
      */
     public record Peer(
             NodeId node,
@@ -79,7 +77,11 @@ public final class AgentSession {
             boolean takesHostQuestions,
             int formats) {}
 
-    /** One session; {@code number}: of this manager's sessions. */
+    /**
+     * Creates a session.
+     *
+     * @param number the session's sequence number on this manager
+     */
     public AgentSession(
             Peer peer,
             long number,
@@ -124,7 +126,7 @@ public final class AgentSession {
         return number;
     }
 
-    /** Sends until the session is over. */
+    /** Sends until the session ends. */
     void run() {
         // The agent reconnects, and keeps its containers meanwhile.
         Bug.in(this::serve).ifPresent(this::record);
@@ -144,7 +146,7 @@ public final class AgentSession {
         } finally {
             over = true;
             outbox.fail(
-                    Status.UNAVAILABLE.withDescription("the session is over").asException());
+                    Status.UNAVAILABLE.withDescription("the session has ended").asException());
         }
     }
 
@@ -152,12 +154,12 @@ public final class AgentSession {
         over = true;
     }
 
-    /** The node said something. */
+    /** Records that a message was received from the node. */
     void heard() {
         heardAt = System.nanoTime();
     }
 
-    /** How long it has said nothing. */
+    /** The time since the last message from the node. */
     Duration silence() {
         return Duration.ofNanos(System.nanoTime() - heardAt);
     }
@@ -171,12 +173,12 @@ public final class AgentSession {
         return remote && silence().compareTo(pace.patience()) > 0;
     }
 
-    /** The node's names and load balancers follow that revision. */
+    /** Records that the node's DNS and load balancers have applied a revision. */
     void applied(Revision revision) throws InterruptedException {
         loop.tell(new Message.Followed(node, acknowledgements.applied(revision)));
     }
 
-    /** Tells the node that its reports up to that number are in the state. */
+    /** Tells the node that its reports up to that sequence number have been committed. */
     void accept(long reports) throws InterruptedException {
         send(ManagerMessage.newBuilder()
                 .setAccepted(ReportsAccepted.newBuilder().setSequence(reports))
@@ -184,8 +186,8 @@ public final class AgentSession {
     }
 
     /**
-     * Sends when the node can take it. False when the session is over, or the node is lost: a machine that lost its power
-     * while something large was on its way takes nothing more, and must not be waited for longer than any other.
+     * Sends a message once the node is ready. Returns false if the session has ended or the node is lost. A host that
+     * loses power during a large message stops reading, and must time out as quickly as any other lost node.
      */
     public boolean send(ManagerMessage message) throws InterruptedException {
         long began = System.nanoTime();
@@ -210,7 +212,10 @@ public final class AgentSession {
                 .build());
     }
 
-    /** What a leader knows of a node it has heard in its own term: in another one, its own too, the node greets anew. */
+    /**
+     * A leader's knowledge of a node is valid for one term. In a new term the node must reconnect, even to the same
+     * manager.
+     */
     private boolean leads() {
         return term.isPresent() && term.equals(loop.leadership());
     }
@@ -228,7 +233,7 @@ public final class AgentSession {
             if (!sendStanding(pictures.state()) || !sendPiece(pictures.state())) {
                 return;
             }
-            // Also while the state changes all the time, and nothing of it is for this node.
+            // Send heartbeats even when the state changes constantly but nothing concerns this node.
             if (System.nanoTime() - spoke >= heartbeat().toNanos()) {
                 send(HEARTBEAT);
                 spoke = System.nanoTime();
@@ -247,7 +252,7 @@ public final class AgentSession {
         }
     }
 
-    /** False when the session is over, as it is for a node that was removed. */
+    /** Returns false if the session has ended, which includes the removal of the node. */
     private boolean sendStanding(ClusterState state) throws InterruptedException {
         var self = state.nodes().get(node);
         if (self.isEmpty()) {
@@ -261,14 +266,14 @@ public final class AgentSession {
         return send(ManagerMessage.newBuilder().setStanding(news.get()).build());
     }
 
-    /** One at a time, so that what is urgent is never behind more than one. */
+    /** Sends one chunk at a time, so that an urgent message never waits behind more than one chunk. */
     private boolean sendPiece(ClusterState state) throws InterruptedException {
         var piece = assignments.nextPiece(state);
         return piece.isEmpty()
                 || send(ManagerMessage.newBuilder().setPiece(piece.get()).build());
     }
 
-    /** False when the session is over. */
+    /** Returns false if the session has ended. */
     private boolean sendPicture(Pictures pictures) throws InterruptedException {
         looked = pictures.state().revision();
         if (!publisher.assigning()) {

@@ -12,11 +12,11 @@ import io.stackctl.wire.proto.RegistryLoginMessage;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The logins to registries that a node gets: those of the services that have a task to run there. */
+/** Selects the registry credentials for a node: those of the services that have a task to run there. */
 public final class AssignedLogins {
     private AssignedLogins() {}
 
-    /** Still sealed. */
+    /** Returns the credentials, still encrypted. */
     public static SortedMap<ServiceId, ServiceLogins> of(ClusterState state, NodePicture picture) {
         if (state.logins().isEmpty()) {
             return Immutable.emptyMap();
@@ -30,7 +30,7 @@ public final class AssignedLogins {
         return logins;
     }
 
-    /** Tells the node all of them, in the place of those before. */
+    /** Adds the complete set of credentials to the message, replacing those that the node has. */
     static void add(Assignments.Builder message, SortedMap<ServiceId, ServiceLogins> all, ClusterState state) {
         message.setLoginsChanged(true);
         if (all.isEmpty()) {
@@ -40,7 +40,7 @@ public final class AssignedLogins {
         for (var logins : all.values()) {
             var service = state.services()
                     .get(logins.service())
-                    .orElseThrow(() -> new IllegalStateException("a service with tasks is in the state"));
+                    .orElseThrow(() -> new IllegalStateException("a service with tasks must be in the cluster state"));
             logins.registries()
                     .forEach((registry, login) -> message.addLogins(RegistryLoginMessage.newBuilder()
                             .setServiceId(logins.service().value())

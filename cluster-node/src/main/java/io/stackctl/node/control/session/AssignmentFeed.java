@@ -21,11 +21,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a node is to run and to reach, as messages: its whole picture first, then what changed of it, with the secrets,
- * configs and logins that its tasks need. Of one session; it counts as told what it gave out.
+ * Builds the assignment messages of one session: the full desired node state first, then only changes, along with the
+ * secrets, configs and registry credentials that the node's tasks need. A message counts as sent once it has been
+ * returned.
  */
 final class AssignmentFeed {
-    /** Nodes that know fields of earlier ones alone take names and published ports only whole. */
+    /** Nodes with an older log format accept DNS records and published ports only as complete lists. */
     private static final int DETAILED_FORMAT = 2;
 
     private final int formats;
@@ -36,13 +37,15 @@ final class AssignmentFeed {
     private long sequence;
     private final AssignmentGuard guard;
 
-    /** Secrets and configs that the node needs and that could not be opened. Every revision retries them. */
+    /** Secrets and configs that the node needs but that could not be decrypted. Every revision retries them. */
     private SortedSet<AssignedFile.ContentKey> withheld = new TreeSet<>();
 
     /**
-     * @param takesPieces contents may come in pieces
-     * @param formats the highest log format whose fields the node knows: it would refuse a message with others
-     * @param comparisons of all sessions
+     * Creates the feed.
+     *
+     * @param takesPieces whether the node accepts secrets and configs in chunks
+     * @param formats the highest log format whose fields the node knows; it rejects messages with newer fields
+     * @param comparisons the cache shared by all sessions
      */
     AssignmentFeed(boolean takesPieces, int formats, Comparisons comparisons, Quarantines quarantines) {
         this.guard = new AssignmentGuard(quarantines);
@@ -51,7 +54,7 @@ final class AssignmentFeed {
         this.contents = new ContentPieces(takesPieces);
     }
 
-    /** Empty when this picture brings the node nothing. */
+    /** Returns empty if this desired node state has no changes for the node. */
     Optional<Assignments> next(NodePicture picture, ClusterState state) {
         var logins = AssignedLogins.of(state, picture);
         if (!withheld.isEmpty()) {
@@ -98,7 +101,7 @@ final class AssignmentFeed {
         return Optional.of(built);
     }
 
-    /** Those of the named contents that the node has not been sent. */
+    /** Returns the referenced secrets and configs that have not been sent to the node. */
     private SortedSet<AssignedFile.ContentKey> missing(SortedSet<AssignedFile.ContentKey> named) {
         var sent = contentsOf(told);
         sent.removeAll(withheld);
@@ -113,7 +116,10 @@ final class AssignmentFeed {
                 : PictureDelta.inDetail(before, now, comparisons);
     }
 
-    /** What the tasks of a picture need. A node forgets what its picture no longer names, and is told it again. */
+    /**
+     * Returns the secrets and configs that the tasks need. A node discards those that its desired state no longer
+     * references, so they must be sent again if needed later.
+     */
     private static SortedSet<AssignedFile.ContentKey> contentsOf(Optional<NodePicture> picture) {
         var keys = new TreeSet<AssignedFile.ContentKey>();
         picture.ifPresent(named ->
@@ -121,12 +127,12 @@ final class AssignmentFeed {
         return keys;
     }
 
-    /** Whether contents still follow in pieces. */
+    /** Whether chunks of secrets or configs remain to be sent. */
     boolean hasPieces() {
         return !contents.isEmpty();
     }
 
-    /** The next piece to send; empty when there is none. */
+    /** Returns the next chunk to send, or empty if there is none. */
     Optional<ContentPiece> nextPiece(ClusterState state) {
         return contents.next(state);
     }

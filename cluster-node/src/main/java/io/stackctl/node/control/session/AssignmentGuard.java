@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Leaves out of one session's messages what triggers a bug, and reports its workload. The node still receives everything
- * else, and keeps the containers that it has.
+ * Omits whatever triggers a bug from one session's messages, and reports its workload. The node still receives
+ * everything else, and keeps the containers that it has.
  */
 final class AssignmentGuard {
     private final Quarantines quarantines;
@@ -35,7 +35,11 @@ final class AssignmentGuard {
         this.quarantines = quarantines;
     }
 
-    /** The picture with substitutes for the tasks that cannot be encoded. {@code told}: what the node has. */
+    /**
+     * Returns the desired node state with substitutes for the tasks that cannot be encoded.
+     *
+     * @param told the state that the node already has
+     */
     NodePicture encodable(NodePicture picture, Optional<NodePicture> told, ClusterState state) {
         var tasks = new TreeMap<>(picture.tasks());
         for (var assignment : picture.tasks().values()) {
@@ -81,7 +85,7 @@ final class AssignmentGuard {
         return Bug.in(() -> PictureCodec.toMessage(alone));
     }
 
-    /** The registry credentials that can be opened. */
+    /** Returns the registry credentials that can be decrypted. */
     SortedMap<ServiceId, ServiceLogins> openable(SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
         var passing = new TreeMap<ServiceId, ServiceLogins>();
         logins.forEach((service, all) -> {
@@ -110,7 +114,9 @@ final class AssignmentGuard {
                 .isPresent();
     }
 
-    /** Those of the secrets and configs that cannot be opened. The agent does not start a task until it has them all. */
+    /**
+     * Returns the secrets and configs that cannot be decrypted. The agent does not start a task until it has them all.
+     */
     SortedSet<AssignedFile.ContentKey> unopenable(
             Collection<AssignedFile.ContentKey> keys, NodePicture picture, ClusterState state) {
         var failing = new TreeSet<AssignedFile.ContentKey>();

@@ -33,7 +33,7 @@ import io.stackctl.wire.proto.IssuedCertificate;
 import io.stackctl.wire.proto.NodeAvailabilityMessage;
 import java.time.InstantSource;
 
-/** The door for machines that are no nodes yet. */
+/** The gRPC endpoint that issues certificates to joining nodes. */
 public final class CertificateService extends CertificateAuthorityGrpc.CertificateAuthorityImplBase {
     private final Publisher publisher;
     private final ControlLoop loop;
@@ -95,7 +95,11 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
         });
     }
 
-    /** A node whose certificate has ended, and that stays what it is. {@code token}: what the token makes of a machine. */
+    /**
+     * Readmits a node whose certificate has expired. The node keeps its identity and role.
+     *
+     * @param token the role that the join token grants
+     */
     private static NodeId returning(IssueCertificateRequest request, ClusterState state, Node.Role token)
             throws StatusException {
         var back =
@@ -108,12 +112,9 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
                     .node();
             var node = state.nodes()
                     .get(id)
-                    .orElseThrow(() -> new TrustException("node " + id
-                            + " was removed from the swarm: leave it with \"stackctl swarm leave --force\", then join"
-                            + " anew"));
+                    .orElseThrow(() -> new TrustException("node " + id + " was removed from the swarm: run \"stackctl swarm leave --force\", then join again"));
             if (node.role() == Node.Role.MANAGER && token != Node.Role.MANAGER) {
-                throw new TrustException("node " + id
-                        + " is a manager: take the token that \"stackctl swarm join-token manager\" shows");
+                throw new TrustException("node " + id + " is a manager: use the token from \"stackctl swarm join-token manager\"");
             }
             return id;
         } catch (TrustException refused) {
@@ -130,11 +131,11 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
                 : NodeCodec.fromMessage(request.getAvailability());
     }
 
-    /** What the machine says, from where it calls when it names no host. */
+    /** Returns the advertised address, using the caller's source address if no host is given. */
     static String address(String said, String from) throws StatusException {
         var address = PeerAddress.parse(said)
                 .orElseThrow(() -> Status.INVALID_ARGUMENT
-                        .withDescription("invalid address " + said + ": HOST:PORT is expected")
+                        .withDescription("invalid address " + said + ": expected HOST:PORT")
                         .asException());
         return (address.host().isEmpty() ? address.withHost(from) : address).toString();
     }

@@ -11,11 +11,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** Finds the client for the node that calls back with the output of a command. */
+/** Matches a node's callback stream for a command with the client that requested the command. */
 public final class CommandBroker {
     private final ConcurrentMap<String, Expected> expected = new ConcurrentHashMap<>();
 
-    /** {@code node}: the only one that may call back. */
+    /**
+     * A command awaiting its callback.
+     *
+     * @param node the only node that may call back
+     */
     private record Expected(NodeId node, CommandPassage passage) {}
 
     public void expect(String request, NodeId node, CommandPassage passage) {
@@ -26,12 +30,12 @@ public final class CommandBroker {
         expected.remove(request);
     }
 
-    /** Commands under way. */
+    /** The number of commands in progress. */
     public int size() {
         return expected.size();
     }
 
-    /** One node's stream for one command. */
+    /** Accepts one node's stream for one command. */
     StreamObserver<ExecOutput> publish(ServerCallStreamObserver<ExecInput> node, Caller caller) {
         return new Incoming(node, caller);
     }
@@ -62,7 +66,7 @@ public final class CommandBroker {
             if (!passage.map(there -> there.join(node)).orElse(false)) {
                 passage = Optional.empty();
                 node.onError(Status.NOT_FOUND
-                        .withDescription("nobody waits for this command")
+                        .withDescription("no client is waiting for this command")
                         .asException());
             }
         }
@@ -77,7 +81,7 @@ public final class CommandBroker {
 
         private void lost() {
             passage.ifPresent(there -> there.fail(Status.UNAVAILABLE
-                    .withDescription("the way to the node broke; the command was told to end")
+                    .withDescription("lost the connection to the node; the command was asked to stop")
                     .asException()));
         }
 

@@ -9,8 +9,9 @@ import io.stackctl.wire.proto.ExecOutput;
 import java.util.Optional;
 
 /**
- * One command: joins the stream of the client with that of the node. Either side is asked for its next message when the other has room for
- * it, so nothing piles up here. gRPC's observers are not safe for two threads: the lock guards both.
+ * Connects the client's stream to the node's stream for one command. The next message is requested from one side only
+ * when the other side is ready, so nothing is buffered here. gRPC's observers are not thread-safe, so the lock guards
+ * both.
  */
 public final class CommandPassage {
     private final ServerCallStreamObserver<ExecOutput> client;
@@ -21,13 +22,13 @@ public final class CommandPassage {
     private boolean inputEnded;
     private boolean over;
 
-    /** {@code onEnd} runs once, when either side has ended it. */
+    /** Creates the relay. {@code onEnd} runs once, when either side ends the command. */
     public CommandPassage(ServerCallStreamObserver<ExecOutput> client, Runnable onEnd) {
         this.client = client;
         this.onEnd = onEnd;
     }
 
-    /** The node calls back. False when it is too late. */
+    /** Attaches the node's callback stream. Returns false if it is too late. */
     synchronized boolean join(ServerCallStreamObserver<ExecInput> from) {
         if (over || node.isPresent()) {
             return false;
@@ -40,7 +41,7 @@ public final class CommandPassage {
         return true;
     }
 
-    /** Ends it if the node has not called back. */
+    /** Fails the command if the node has not called back. */
     public synchronized void failUnjoined(StatusException why) {
         if (node.isEmpty()) {
             fail(why);
@@ -49,14 +50,14 @@ public final class CommandPassage {
 
     public synchronized void input(ExecInput input) {
         inputAsked = false;
-        // People type on while the command ends.
+        // The user may still be typing while the command exits.
         if (!over) {
             node.ifPresent(to -> to.onNext(input));
         }
         more();
     }
 
-    /** A client that sends no more ends the input, perhaps before the node calls back. */
+    /** Signals the end of the client's input, which may come before the node calls back. */
     public synchronized void endInput() {
         inputEnded = true;
         if (!over) {
@@ -74,7 +75,7 @@ public final class CommandPassage {
         more();
     }
 
-    /** Someone may have room again. */
+    /** Requests more messages if either side has become ready. */
     public synchronized void more() {
         if (over || node.isEmpty()) {
             return;
@@ -89,7 +90,7 @@ public final class CommandPassage {
         }
     }
 
-    /** The node has said all. */
+    /** Completes both streams after the node's last message. */
     synchronized void complete() {
         if (end()) {
             client.onCompleted();
@@ -104,7 +105,7 @@ public final class CommandPassage {
             }
             node.filter(there -> !there.isCancelled())
                     .ifPresent(there -> there.onError(Status.CANCELLED
-                            .withDescription("the client is gone")
+                            .withDescription("the client disconnected")
                             .asException()));
         }
     }

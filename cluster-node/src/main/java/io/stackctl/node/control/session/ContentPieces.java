@@ -12,12 +12,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The secrets and configs that a node still has to be sent. Small ones go with the assignments that name them, the others
- * in pieces behind them: on a slow link a message of megabytes would keep the node from hearing anything else, and it
- * would look for another manager.
+ * Tracks the secrets and configs that remain to be sent to a node. Small ones are sent with the assignments that
+ * reference them, and the rest follow in chunks. On a slow link, a message of several megabytes would block all other
+ * messages, and the node would look for another manager.
  */
 final class ContentPieces {
-    /** Bytes of one piece, and of all contents that go with one message: heard in time at 25 kB a second. */
+    /**
+     * Maximum bytes in one chunk, and of all secrets and configs in one assignment message. Arrives in time at 25 kB/s.
+     */
     static final int PIECE_BYTES = 64 << 10;
 
     private final boolean taken;
@@ -26,16 +28,20 @@ final class ContentPieces {
 
     private record Sending(ContentKey key, ByteString content, int offset) {}
 
-    /** {@code taken}: the agent knows what a piece is; else all goes with the assignments. */
+    /**
+     * Creates an empty queue.
+     *
+     * @param taken whether the agent supports chunks; if not, everything is sent with the assignments
+     */
     ContentPieces(boolean taken) {
         this.taken = taken;
     }
 
     /**
-     * Adds contents to the message that names them, as far as they go with it.
+     * Adds secrets and configs to the message as far as they fit, and queues the rest.
      *
-     * @param fresh those that the node does not have
-     * @param named all that its tasks need by now; it is not sent what it no longer needs
+     * @param fresh the secrets and configs that the node does not have
+     * @param named all that its tasks currently need; anything else is dropped from the queue
      */
     void add(
             Assignments.Builder message,
@@ -67,7 +73,7 @@ final class ContentPieces {
         return waiting.isEmpty() && sending.isEmpty();
     }
 
-    /** The next piece to send; empty when there is none. */
+    /** Returns the next chunk to send, or empty if there is none. */
     Optional<ContentPiece> next(ClusterState state) {
         while (sending.isEmpty() && !waiting.isEmpty()) {
             var key = waiting.removeFirst();

@@ -7,7 +7,7 @@ import io.stackctl.node.control.request.ContentVault;
 import io.stackctl.view.AssignedFile;
 import java.util.Optional;
 
-/** Opens the contents that tasks' files name. */
+/** Reads the secrets and configs that tasks reference, decrypting the secrets. */
 public final class Contents {
     private final ClusterState state;
 
@@ -15,7 +15,7 @@ public final class Contents {
         this.state = state;
     }
 
-    /** Empty when it is not, or no longer, stored. */
+    /** Returns empty if the secret or config is not stored. */
     Optional<byte[]> of(AssignedFile.ContentKey key) {
         return switch (key.kind()) {
             case SECRET ->
@@ -30,6 +30,6 @@ public final class Contents {
     private ContentVault vault() {
         return new ContentVault(state.settings()
                 .contentKey()
-                .orElseThrow(() -> new IllegalStateException("a cluster with secrets has a content key")));
+                .orElseThrow(() -> new IllegalStateException("a cluster with secrets must have a content key")));
     }
 }

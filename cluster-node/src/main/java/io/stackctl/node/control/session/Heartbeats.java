@@ -6,12 +6,12 @@ import io.stackctl.wire.proto.Heartbeat;
 import io.stackctl.wire.proto.ManagerMessage;
 
 /**
- * Answers the numbered heartbeats of one session. An answer lets the node's tasks with a lease run on, so it takes more
- * than to believe that one leads: a manager that was deposed and does not know yet must not give it. See
- * {@link io.stackctl.spec.Lease}.
+ * Responds to the numbered heartbeats of one session. A response renews the leases of the node's tasks, so leadership
+ * must be confirmed first: a deposed leader that has not noticed yet must not respond. See {@link
+ * io.stackctl.spec.Lease}.
  */
 final class Heartbeats {
-    /** Makes sure that this manager leads; may take a while. */
+    /** Confirms that this manager is the leader. May block. */
     interface Lead {
         boolean confirm() throws InterruptedException;
     }
@@ -26,7 +26,7 @@ final class Heartbeats {
         this.outbox = outbox;
     }
 
-    /** Returns at once. While one is being confirmed, only the newest of those that come is kept. */
+    /** Returns immediately. While a confirmation is in progress, only the newest incoming heartbeat is kept. */
     synchronized void take(long number) {
         newest = number;
         if (!busy) {
@@ -49,7 +49,7 @@ final class Heartbeats {
         }
     }
 
-    /** 0 when there is none, and the thread ends. */
+    /** Returns the pending heartbeat number, or 0 if there is none, which ends the thread. */
     private synchronized long next() {
         long number = newest;
         newest = 0;

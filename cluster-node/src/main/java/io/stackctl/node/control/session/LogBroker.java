@@ -10,17 +10,20 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** Brings the log lines of agents to whoever asked for them. An agent whose lines are not taken is slowed down. */
+/**
+ * Routes log lines from agents to the requests that subscribed to them. A slow subscriber applies backpressure to the
+ * agent.
+ */
 public final class LogBroker {
-    /** Takes what one node sends for one request. */
+    /** Receives one node's output for one request. */
     public interface Taker {
-        /** Waits until there is room for it. */
+        /** Accepts a line, blocking until there is room. */
         void line(LogLine line) throws InterruptedException;
 
-        /** The node sends no more, perhaps with a reason. */
+        /** The node has finished sending, possibly with an error. */
         void ended(Optional<String> problem);
 
-        /** The way to the node broke before it had sent all. */
+        /** The connection to the node was lost before it had sent everything. */
         void broken();
     }
 
@@ -34,7 +37,7 @@ public final class LogBroker {
         takers.remove(request);
     }
 
-    /** A node speaks for itself alone: lines that it says are another's are left out. */
+    /** A node may only send its own logs. Lines attributed to another node are dropped. */
     private static List<LogLine> own(Caller caller, List<LogLine> lines) {
         return switch (caller) {
             case Caller.Local() -> lines;
@@ -46,7 +49,7 @@ public final class LogBroker {
         };
     }
 
-    /** One node's stream of chunks for one request. */
+    /** Accepts one node's stream of chunks for one request. */
     StreamObserver<LogChunk> publish(StreamObserver<PublishLogsReply> answers, Caller caller) {
         return new StreamObserver<>() {
             private Optional<Taker> taker = Optional.empty();
@@ -60,7 +63,7 @@ public final class LogBroker {
                     problem = Optional.of(chunk.getError());
                 }
                 if (taker.isEmpty()) {
-                    // The client has gone: the node need not say more, and may be about to.
+                    // The client has disconnected. Respond now, so that the node stops sending.
                     answer();
                     return;
                 }

@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Looks at a host whose node's session ended: one that refuses the node's port lives without its daemon, which will be
- * back; one that is silent is lost, also when its daemon said goodbye before. Asks again as long as that may change.
+ * Probes the host of a node whose session has ended. A refused connection means that the host is up and the daemon is
+ * expected back. No response means that the host is lost, even if its daemon said goodbye. The probe repeats while the
+ * result can still matter.
  */
 final class NodeProbe implements Runnable {
     private final NodeId node;
@@ -20,7 +21,11 @@ final class NodeProbe implements Runnable {
     private final ControlLoop loop;
     private final BooleanSupplier moot;
 
-    /** {@code moot}: the node is back, or it is no longer this manager's to ask. */
+    /**
+     * Creates the probe.
+     *
+     * @param moot whether to stop, because the node is back or this manager is no longer responsible for it
+     */
     NodeProbe(NodeId node, PeerAddress address, ControlLoop loop, BooleanSupplier moot) {
         this.node = node;
         this.address = address;

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Looks after the nodes that are not there. A host whose session ends is probed at once; and a new leader probes every
- * node that does not greet it soon, for the daemon of the leader before it may be away, and its host may live.
+ * Probes disconnected nodes. A node is probed as soon as its session ends. A new leader also probes every node that
+ * does not connect promptly, because the previous leader's daemon may be stopped while its host is up.
  */
 final class NodeProber implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMinutes(1);
@@ -23,7 +23,11 @@ final class NodeProber implements AutoCloseable {
     private final Predicate<NodeId> present;
     private final Thread thread;
 
-    /** {@code present}: whether a node has a session. */
+    /**
+     * Creates the prober.
+     *
+     * @param present whether a node has a session
+     */
     NodeProber(Publisher publisher, ControlLoop loop, Predicate<NodeId> present) {
         this.publisher = publisher;
         this.loop = loop;
@@ -55,11 +59,11 @@ final class NodeProber implements AutoCloseable {
                 }
             }
         } catch (InterruptedException _) {
-            // This manager stops.
+            // The manager is stopping.
         }
     }
 
-    /** Probes a node until it is back, or down. */
+    /** Probes a node until it reconnects or is marked down. */
     void probe(NodeId node) {
         publisher.state().nodes().get(node).ifPresent(this::probe);
     }

@@ -4,8 +4,8 @@ import io.stackctl.node.limits.Limits;
 import java.time.Duration;
 
 /**
- * How often the other end of a session speaks: as it was told, and until it can have heard that, as it was told before. So
- * nobody is taken for lost because the cluster's heartbeat was made shorter.
+ * Tracks the heartbeat interval that a node was told to use. The previous interval still applies until the node has had
+ * time to receive the new one, so shortening the cluster's heartbeat does not make nodes count as lost.
  */
 final class Pace {
     private Duration told;
@@ -25,7 +25,7 @@ final class Pace {
         }
     }
 
-    /** Silence after which it counts as lost. */
+    /** Returns the silence after which the node counts as lost. */
     synchronized Duration patience() {
         var now = told.multipliedBy(Limits.HEARTBEATS_MISSED);
         var earlier = before.multipliedBy(Limits.HEARTBEATS_MISSED);

@@ -11,7 +11,7 @@ import io.stackctl.wire.proto.IssuedCertificate;
 import io.stackctl.wire.proto.RenewCertificateRequest;
 import io.stackctl.wire.proto.RenewalsGrpc;
 
-/** New certificates for nodes that have one. */
+/** Renews the certificates of existing nodes. */
 public final class RenewalService extends RenewalsGrpc.RenewalsImplBase {
     private final NodeId self;
     private final Certificates certificates;
@@ -34,7 +34,7 @@ public final class RenewalService extends RenewalsGrpc.RenewalsImplBase {
             case Caller.Local() -> self;
             case Caller.Client _, Caller.Anonymous _ ->
                 throw Status.UNAUTHENTICATED
-                        .withDescription("a certificate is renewed for the node that has it")
+                        .withDescription("only a node can renew its own certificate")
                         .asException();
         };
     }

@@ -10,20 +10,27 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a node hears of its own place in the cluster, and of the managers, whenever that has changed. Of one session. */
+/**
+ * Builds the messages of one session that tell a node its role in the cluster and the managers' addresses, whenever
+ * they change.
+ */
 final class StandingFeed {
     private final Function<NodeId, Optional<Integer>> votesAs;
     private Optional<Standing> told = Optional.empty();
 
-    /** {@code votesAs}: in which incarnation a node votes at present. */
+    /**
+     * Creates the feed.
+     *
+     * @param votesAs the incarnation in which a node currently votes
+     */
     StandingFeed(Function<NodeId, Optional<Integer>> votesAs) {
         this.votesAs = votesAs;
     }
 
-    /** Empty when the node knows it. */
+    /** Returns empty if nothing has changed since the last message. */
     Optional<Standing> next(Node node, ClusterState state, Duration heartbeat) {
-        // A manager stays one until it is out of the voters: without its vote they might not have the majority for
-        // that.
+        // A demoted manager stays a manager until it is removed from the voters, because the removal may need its vote
+        // for a quorum.
         var votes = votesAs.apply(node.id());
         var now = Standing.newBuilder()
                 .setRole(NodeCodec.toMessage(votes.isPresent() ? Node.Role.MANAGER : node.role()))

@@ -1,4 +1,4 @@
-/** The managers' side of the agents: sessions, heartbeats, certificates, logs on their way. */
+/** The manager's side of agent connections: sessions, heartbeats, certificates and log relaying. */
 @NullMarked
 package io.stackctl.node.control.session;
 

@@ -40,9 +40,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Changes, as calls to this node's own daemon, which passes them on to the manager that leads. */
+/** Implements changes as calls to this node's own daemon, which forwards them to the leader. */
 public final class ControlChanges implements Changes {
-    /** A leader may have to be elected first. */
+    /** Long enough for a leader election. */
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private static final Duration PAUSE = Duration.ofMillis(250);
@@ -53,7 +53,10 @@ public final class ControlChanges implements Changes {
         this.daemon = daemon;
     }
 
-    /** Docker's clients ask once. A request that meets a change of leaders is repeated here, and done once by its id. */
+    /**
+     * Docker clients do not retry, so a request interrupted by a leader change is retried here. Its request ID makes
+     * the retry idempotent.
+     */
     private <R> R call(Function<ControlBlockingStub, R> call) throws ApiException, InterruptedException {
         return call(call, Refusals::of);
     }
@@ -74,7 +77,10 @@ public final class ControlChanges implements Changes {
         }
     }
 
-    /** So does the lock of a stack, mostly; who holds it for longer is told. */
+    /**
+     * Whether the error is temporary. A stack lock usually is; if it is held for longer, the client is told who holds
+     * it.
+     */
     private static boolean passes(StatusRuntimeException refused) {
         var code = refused.getStatus().getCode();
         return code == Status.Code.UNAVAILABLE || code == Status.Code.ABORTED || isLocked(refused);
@@ -90,7 +96,7 @@ public final class ControlChanges implements Changes {
         return UUID.randomUUID().toString();
     }
 
-    /** Clients have asked for the image's digest by themselves; a service that no node fits waits for one, as Docker's do. */
+    /** Docker clients resolve the image digest themselves. As in Docker, a service that fits no node stays pending. */
     private static ServiceConductMessage conduct(ServiceSpec spec, Optional<String> login) {
         var conduct = ServiceConductMessage.newBuilder().setAllowPending(true);
         login.ifPresent(given -> conduct.addRegistryAuth(
@@ -142,7 +148,11 @@ public final class ControlChanges implements Changes {
                 .build();
     }
 
-    /** {@code code}: of whatever kept it from being removed. */
+    /**
+     * Throws if the removal failed.
+     *
+     * @param code the status code to report for the failure
+     */
     private static void check(RemoveContentsReply reply, Status.Code code) throws ApiException {
         for (var result : reply.getResultsList()) {
             if (result.hasError()) {

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The cluster as this node's daemon knows it; of managers, what the one that leads hears. */
+/** Reads the cluster state from this node's daemon, and the managers' reachability from the leader. */
 public final class ControlCluster implements Cluster {
     private static final String NO_CLUSTER =
             "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to connect this node to swarm"

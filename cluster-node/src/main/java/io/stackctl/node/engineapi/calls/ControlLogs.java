@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/** Logs, by way of the manager that leads. */
+/** Reads logs through the leader. */
 public final class ControlLogs implements Logs {
     private final Channel daemon;
 
@@ -48,7 +48,7 @@ public final class ControlLogs implements Logs {
         } catch (StatusException refused) {
             throw Refusals.of(refused.getStatus().asRuntimeException());
         } finally {
-            call.cancel("no longer of interest", null);
+            call.cancel("the log request has ended", null);
         }
         return missing.isEmpty()
                 ? Optional.empty()

@@ -18,9 +18,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Changes of the cluster as a whole, as calls to this node's own daemon. */
+/** Implements cluster-wide changes as calls to this node's own daemon. */
 public final class ControlSwarm implements SwarmChanges {
-    /** A node that leaves ends what it runs first. */
+    /** Long enough for a leaving node to stop its tasks first. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     private final Channel daemon;

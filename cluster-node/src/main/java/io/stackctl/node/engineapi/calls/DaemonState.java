@@ -7,18 +7,20 @@ import io.stackctl.node.engineapi.swarm.LocalNode;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What the daemon itself knows. */
+/** The daemon's own view of its node and the cluster. */
 public interface DaemonState {
-    /** Waits for a daemon that is still starting. */
+    /** Returns the local node, waiting if the daemon is still starting. */
     LocalNode self() throws InterruptedException;
 
     /**
-     * A manager's state with all in it that was acknowledged before the call.
+     * Returns a state that includes every write acknowledged before this call.
      *
-     * @throws StatusException this node is no manager any more, or no majority of the managers answers
+     * @throws StatusException if this node is no longer a manager, or no quorum responds
      */
     ClusterState fresh() throws StatusException, InterruptedException;
 
-    /** Waits until a manager knows a revision after {@code seen}, or the time is over; empty when this node is none any more. */
+    /**
+     * Waits for a revision after {@code seen} or for the timeout. Returns empty if this node is no longer a manager.
+     */
     Optional<ClusterState> after(Revision seen, Duration limit) throws InterruptedException;
 }

@@ -4,7 +4,10 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.stackctl.node.engineapi.swarm.ApiException;
 
-/** What a manager refuses, as Docker's would: the status follows from the code, and the code stands in the text. */
+/**
+ * Converts a manager's gRPC errors into Docker's form: the gRPC code determines the HTTP status and appears in the
+ * message.
+ */
 final class Refusals {
     private static final String OUT_OF_SEQUENCE = "update out of sequence";
 
@@ -28,7 +31,7 @@ final class Refusals {
         };
     }
 
-    /** Scripts that make what may be there already look for these words. */
+    /** Scripts that create objects idempotently match on these messages. */
     private static ApiException exists(String sentence) {
         if (sentence.startsWith("network with name ")) {
             return new ApiException(409, sentence);
@@ -37,7 +40,7 @@ final class Refusals {
         return of(409, "AlreadyExists", conflict + sentence);
     }
 
-    /** Of a service's spec: what it refers to and is not there makes it an invalid one. */
+    /** Converts an error about a service spec. A reference to a missing object makes the spec invalid. */
     static ApiException ofSpec(StatusRuntimeException refused) {
         var status = refused.getStatus();
         return status.getCode() == Status.Code.NOT_FOUND

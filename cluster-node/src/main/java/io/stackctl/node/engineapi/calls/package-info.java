@@ -1,4 +1,4 @@
-/** The Engine API's way into the cluster: its changes go to whichever manager leads, as those of our own tool do. */
+/** Connects the Engine API to the cluster. Changes are sent to the leader through the same calls that the CLI uses. */
 @NullMarked
 package io.stackctl.node.engineapi.calls;
 

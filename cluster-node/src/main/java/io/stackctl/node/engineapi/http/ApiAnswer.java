@@ -4,27 +4,27 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a client gets. */
+/** The response to an API request. */
 public sealed interface ApiAnswer {
-    /** All at once. */
+    /** A complete response. */
     record Whole(int status, Map<String, String> headers, String body) implements ApiAnswer {}
 
-    /** Piece by piece, for as long as {@code source} runs and the client is there. */
+    /** A response that is streamed while {@code source} runs and the client is connected. */
     record Flow(int status, Map<String, String> headers, Source source) implements ApiAnswer {}
 
-    /** The engine's: the request goes on to it as it came, or with this body in the place of its own. */
+    /** Proxies the request to the engine, either unchanged or with this replacement body. */
     record OfEngine(Optional<String> body) implements ApiAnswer {
         public static final OfEngine AS_IT_IS = new OfEngine(Optional.empty());
     }
 
-    /** Makes a body while it is sent. Its thread is interrupted when the client goes. */
+    /** Produces a streamed body. Its thread is interrupted when the client disconnects. */
     interface Source {
         void writeTo(Sink client) throws IOException, InterruptedException;
     }
 
-    /** Takes pieces of a body. */
+    /** Receives the chunks of a body. */
     interface Sink {
-        /** Waits until the client has room for it. */
+        /** Writes a chunk, blocking until the client can accept it. */
         void write(byte[] piece) throws IOException, InterruptedException;
     }
 }

@@ -3,7 +3,7 @@ package io.stackctl.node.engineapi.http;
 import java.util.Map;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** An answer that says why there is no other. */
+/** Builds a JSON error response. */
 public final class ApiMessage {
     private ApiMessage() {}
 

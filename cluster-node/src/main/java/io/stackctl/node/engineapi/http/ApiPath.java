@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a request is for.
+ * The parsed path and query of a request.
  *
- * @param version of the API that the client speaks, such as {@code 1.50}; empty when the path begins without one
- * @param segments of the path behind the version, decoded
+ * @param version the client's API version, such as {@code 1.50}; empty if the path has no version prefix
+ * @param segments the decoded path segments after the version
  */
 public record ApiPath(Optional<String> version, List<String> segments, Map<String, List<String>> query) {
     private static final Pattern VERSION = Pattern.compile("v(\\d{1,4}\\.\\d{1,4})");
@@ -20,11 +20,11 @@ public record ApiPath(Optional<String> version, List<String> segments, Map<Strin
         segments = List.copyOf(segments);
     }
 
-    /** Empty for a target that is no path, or holds what is no text. */
+    /** Parses a request target. Returns empty if it is malformed or cannot be decoded. */
     static Optional<ApiPath> of(String target) {
         try {
             var decoder = new QueryStringDecoder(target);
-            // Split first: a slash that is encoded is a part of a name.
+            // Split before decoding, because an encoded slash is part of a name.
             var segments = Arrays.stream(decoder.rawPath().split("/", -1))
                     .skip(1)
                     .map(part -> QueryStringDecoder.decodeComponent(part.replace("+", "%2B")))
@@ -44,13 +44,16 @@ public record ApiPath(Optional<String> version, List<String> segments, Map<Strin
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
-    /** The first value of a parameter; empty when it is not there. */
+    /** Returns the first value of a query parameter, or empty if it is absent. */
     public Optional<String> parameter(String name) {
         var values = query.get(name);
         return values == null ? Optional.empty() : values.stream().findFirst();
     }
 
-    /** As Docker reads it: anything is true but nothing, {@code 0}, {@code no}, {@code false} and {@code none}. */
+    /**
+     * Parses a boolean as Docker does: every value is true except the empty string, {@code 0}, {@code no}, {@code
+     * false} and {@code none}.
+     */
     public boolean flag(String name) {
         return parameter(name)
                 .map(String::strip)

@@ -5,17 +5,17 @@ import io.stackctl.cluster.Bytes;
 import java.util.Optional;
 
 /**
- * A request that has arrived whole.
+ * A fully received request.
  *
- * @param target path and query, as the client sent them
- * @param remote the client is on another machine
+ * @param target the path and query, as the client sent them
+ * @param remote whether the client is on another host
  */
 public record ApiRequest(String method, String target, ApiPath path, HttpHeaders headers, Bytes body, boolean remote) {
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
     }
 
-    /** Bodies and headers may hold secrets. */
+    /** Omits the body and headers, which may contain secrets. */
     @Override
     public String toString() {
         return method + " " + path.segments();

@@ -19,9 +19,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.Optional;
 
-/** Listens on the socket. */
+/** Serves the Docker Engine API on a Unix socket. */
 public final class ApiServer implements AutoCloseable {
-    /** Who may use the engine's own socket may use this one. */
+    /** The group that may use the engine's own socket may also use this socket. */
     private static final String GROUP = "docker";
 
     private final Path socket;
@@ -37,9 +37,9 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /**
-     * Serves the socket in the place of a file that nobody listens at.
+     * Starts listening, replacing a stale socket file if there is one.
      *
-     * @param engine answers what {@code endpoints} do not
+     * @param engine receives the requests that {@code endpoints} do not handle
      */
     public static ApiServer start(Path socket, EventLoops loops, EngineAddress engine, Endpoints endpoints)
             throws IOException {
@@ -47,10 +47,10 @@ public final class ApiServer implements AutoCloseable {
         var connections = new Connections(shared, Optional.empty());
         Files.createDirectories(socket.toAbsolutePath().getParent());
         if (engine.isAt(socket)) {
-            throw new IOException(socket + " is the Docker Engine's own socket: give another --run-dir");
+            throw new IOException(socket + " is the Docker Engine's own socket: choose a different --run-dir");
         }
         if (hasListener(socket)) {
-            throw new IOException("another program listens on " + socket);
+            throw new IOException("another program is listening on " + socket);
         }
         Files.deleteIfExists(socket);
         var bound = new ServerBootstrap()
@@ -70,12 +70,12 @@ public final class ApiServer implements AutoCloseable {
         return new ApiServer(socket, bound.channel(), shared, connections);
     }
 
-    /** Answers the same at a port of this machine, to whom the gate lets in. */
+    /** Serves the same API on a TCP port, to clients that the gate authorizes. */
     public ToolPort listen(InetSocketAddress address, ToolGate gate) throws IOException {
         return ToolPort.open(address, shared, gate);
     }
 
-    /** Such as a second daemon with the same folder. */
+    /** Detects another listener, such as a second daemon with the same run directory. */
     private static boolean hasListener(Path socket) {
         try (var _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             return true;
@@ -89,7 +89,7 @@ public final class ApiServer implements AutoCloseable {
             var group = socket.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(GROUP);
             Files.getFileAttributeView(socket, PosixFileAttributeView.class).setGroup(group);
         } catch (UserPrincipalNotFoundException noSuchGroup) {
-            // Then it is root's alone, as the engine's is.
+            // Without the group, only root can use the socket, as with the engine's socket.
         }
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
     }

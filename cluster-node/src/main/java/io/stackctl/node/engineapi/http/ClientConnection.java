@@ -23,27 +23,31 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A client of the socket: its requests, one after the other, each handed to whoever answers it. */
+/** A client connection. Reads requests one at a time and dispatches each to a local endpoint or to the engine. */
 final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final Shared shared;
     private final DuplexChannel channel;
     private final Optional<ToolGate> gate;
     private Optional<Exchange> exchange = Optional.empty();
-    /** The present request has arrived to its end. */
+    /** Whether the current request has been fully received. */
     private boolean received;
 
     private volatile boolean inputEnded;
-    /** What still comes is thrown away. */
+    /** Whether further input is discarded. */
     private boolean lingering;
 
-    /** {@code gate}: which each request of another machine has to pass. */
+    /**
+     * Creates the handler.
+     *
+     * @param gate authorizes each request of a remote client; empty for the local socket
+     */
     ClientConnection(Shared shared, DuplexChannel channel, Optional<ToolGate> gate) {
         this.shared = shared;
         this.channel = channel;
         this.gate = gate;
     }
 
-    /** Whether the client is on another machine. */
+    /** Whether the client is on another host. */
     boolean isRemote() {
         return gate.isPresent();
     }
@@ -53,7 +57,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     void report(Throwable fault) {
-        shared.report("a request of the Engine API failed", fault);
+        shared.report("an Engine API request failed", fault);
     }
 
     boolean isInputEnded() {
@@ -86,8 +90,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             ReferenceCountUtil.release(request);
             refuse(
                     400,
-                    "this is no HTTP request: "
-                            + request.decoderResult().cause().getMessage());
+                    "invalid HTTP request: " + request.decoderResult().cause().getMessage());
             return;
         }
         if (gate.isPresent()) {
@@ -101,7 +104,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
         var path = ApiPath.of(request.uri());
         if (path.isEmpty()) {
-            refuse(400, "the path of the request is malformed");
+            refuse(400, "the request path is malformed");
             return;
         }
         shared.endpoints()
@@ -116,7 +119,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         own.begin();
     }
 
-    /** The engine answers the present request. */
+    /** Proxies the current request to the engine. */
     void pass(EngineExchange engine) {
         exchange = Optional.of(engine);
         engine.begin();
@@ -126,7 +129,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         pass(new EngineExchange(shared, this, request, Optional.of(body)));
     }
 
-    /** Answers with a sentence, and ends the connection. */
+    /** Sends an error response and closes the connection. */
     void refuse(int status, String sentence) {
         var answer = ApiMessage.of(status, sentence);
         var body = answer.body().getBytes(StandardCharsets.UTF_8);
@@ -138,7 +141,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         channel.writeAndFlush(response).addListener(_ -> finished(false));
     }
 
-    /** The answer is written. {@code reusable}: the client may send its next request on this connection. */
+    /**
+     * Called once the response has been written.
+     *
+     * @param reusable whether the client may send another request on this connection
+     */
     void finished(boolean reusable) {
         exchange = Optional.empty();
         if (!received && !inputEnded) {
@@ -150,7 +157,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Closed at once, the socket would take the answer away from a client that is still sending. */
+    /** Delays the close. Closing immediately would make a client that is still sending lose the response. */
     private void linger() {
         lingering = true;
         var _ = channel.shutdownOutput();
@@ -171,7 +178,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             } else if (received) {
                 exchange.get().inputEnded();
             } else {
-                // Half a request: there is nothing to answer.
+                // The request is incomplete, so there is nothing to respond to.
                 var _ = channel.close();
             }
         }
@@ -186,10 +193,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         var _ = channel.close();
-        // A decoder wraps what TLS refuses, such as a client without a certificate.
+        // The decoder wraps TLS errors, such as a missing client certificate.
         var reason = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         if (!(reason instanceof IOException)) {
-            shared.report("a client's connection failed", cause);
+            shared.report("a client connection failed", cause);
         }
     }
 }

@@ -11,13 +11,17 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.stackctl.node.trust.ToolGate;
 import java.util.Optional;
 
-/** The clients of one listening socket, up to a limit. */
+/** Initializes and tracks the connections of one listening socket, up to a limit. */
 final class Connections extends ChannelInitializer<Channel> implements AutoCloseable {
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final Shared shared;
     private final Optional<ToolGate> gate;
 
-    /** {@code gate}: where clients come from other machines. */
+    /**
+     * Creates the initializer.
+     *
+     * @param gate present if the socket serves remote clients
+     */
     Connections(Shared shared, Optional<ToolGate> gate) {
         this.shared = shared;
         this.gate = gate;

@@ -6,8 +6,8 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 
 /**
- * Tells of the end of what a client says, once. Over TLS it says so in a message, and may still be listening, as somebody does who
- * pipes a file into a container; the end of its connection comes after that.
+ * Signals the end of a client's input exactly once. Over TLS, the client sends close_notify and may keep reading, for
+ * example when piping a file into a container; the TCP connection closes later.
  */
 final class EndOfInput extends ChannelInboundHandlerAdapter {
     private boolean ended;

@@ -2,13 +2,13 @@ package io.stackctl.node.engineapi.http;
 
 import java.util.Optional;
 
-/** What is answered here. */
+/** The endpoints that the daemon handles itself. */
 public interface Endpoints {
-    /** Answers one request, on a thread that may wait. */
+    /** Handles one request, on a thread that may block. */
     interface Endpoint {
         ApiAnswer answer(ApiRequest request) throws InterruptedException;
     }
 
-    /** Who answers; empty for the engine, which then gets the request while it still arrives. */
+    /** Finds the endpoint for a request. If empty, the request is streamed to the engine as it arrives. */
     Optional<Endpoint> find(String method, ApiPath path);
 }

@@ -9,12 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** Where the engine listens: {@code unix:///var/run/docker.sock} or {@code tcp://HOST:PORT}. */
+/** The engine's listen address: {@code unix:///var/run/docker.sock} or {@code tcp://HOST:PORT}. */
 public record EngineAddress(String text) {
     private static final String UNIX = "unix://";
     private static final int PORT = 2375;
 
-    /** Whether it listens at that file when it runs. {@code /var/run} is {@code /run} on most machines. */
+    /**
+     * Whether the engine's socket is that file, even if the engine is stopped. On most hosts, {@code /var/run} links to
+     * {@code /run}.
+     */
     boolean isAt(Path socket) throws IOException {
         if (!text.startsWith(UNIX)) {
             return false;

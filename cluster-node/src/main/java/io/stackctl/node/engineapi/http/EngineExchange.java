@@ -28,8 +28,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * A request that the engine answers, over a connection of its own. Each side is read only when the other has taken what came
- * before, and sees the end of the other's sending as if we were not there.
+ * Proxies one request to the engine over a dedicated connection. Each side is read only after the other side has
+ * accepted the previous data, and half-closes are propagated transparently.
  */
 final class EngineExchange extends ChannelInboundHandlerAdapter implements Exchange {
     private final Shared shared;
@@ -38,20 +38,20 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     private final Optional<Bytes> whole;
     private Optional<DuplexChannel> engine = Optional.empty();
     private boolean sent;
-    /** The engine takes no more of the request; it may have answered all the same. */
+    /** Whether the engine has stopped reading the request. It may still have responded. */
     private boolean deaf;
 
     private boolean answering;
-    /** The head that came last is followed by another one. */
+    /** Whether the last response was informational (1xx), so that another response follows. */
     private boolean informational;
 
     private boolean reusable;
     private boolean over;
 
     /**
-     * Nothing is sent yet.
+     * Creates the exchange without sending anything.
      *
-     * @param whole the body, where it has arrived already
+     * @param whole the request body, if it has already been received
      */
     EngineExchange(Shared shared, ClientConnection client, HttpRequest request, Optional<Bytes> whole) {
         this.shared = shared;
@@ -136,7 +136,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
         }
     }
 
-    /** The engine sees it as it would without us, and gives up what it only does for a client that listens. */
+    /** Propagates the half-close, so that the engine cancels work that it only does for a connected client. */
     @Override
     public void inputEnded() {
         if (sent && !over) {
@@ -186,7 +186,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
         engine.orElseThrow().read();
     }
 
-    /** Without a length the answer lasts as long as the connection, and the client may be speaking, too. */
+    /** A response without a length lasts until the connection closes, and the client may also send data. */
     private boolean isStream(HttpResponse response) {
         int status = response.status().code();
         return !informational
@@ -238,7 +238,10 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
         }
     }
 
-    /** A client that has a part of the answer sees by the end of its connection that there is no more. */
+    /**
+     * Handles a lost engine connection. A client that has a partial response learns of the failure when its connection
+     * closes.
+     */
     private void lose(Throwable cause) {
         if (over) {
             return;
@@ -248,7 +251,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
             var _ = client.channel().close();
         } else {
             client.refuse(
-                    503, "the Docker Engine at " + shared.engine().text() + " does not answer: " + cause.getMessage());
+                    503, "the Docker Engine at " + shared.engine().text() + " is not responding: " + cause.getMessage());
         }
     }
 }

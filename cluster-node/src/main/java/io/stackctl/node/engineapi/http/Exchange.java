@@ -2,12 +2,14 @@ package io.stackctl.node.engineapi.http;
 
 import io.netty.handler.codec.http.HttpContent;
 
-/** One request on its way to an answer. Everything happens on the event loop of the client's connection. */
+/** One request and its response. All methods run on the event loop of the client's connection. */
 interface Exchange {
-    /** A piece of the body, to be released; the next comes when the exchange has the connection read it. */
+    /**
+     * Accepts a body chunk, which the exchange must release. The next chunk arrives when the exchange requests a read.
+     */
     void take(HttpContent piece);
 
-    /** The client sends no more; it may still read. */
+    /** The client has finished sending, but may still be reading. */
     void inputEnded();
 
     /** The client has closed the connection. */

@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Gives the next handler one message for each read, however many came in one piece, and the end of the input behind the last of
- * them. Taken out of its pipeline, it gives what it holds to the next handler.
+ * Passes exactly one message to the next handler per read, however many were decoded at once, and the end of input
+ * after the last message. When removed from the pipeline, it flushes its queue to the next handler.
  */
 final class OneByOne extends ChannelDuplexHandler {
     private final Queue<Object> waiting = new ArrayDeque<>();
@@ -31,7 +31,7 @@ final class OneByOne extends ChannelDuplexHandler {
         give(context);
     }
 
-    /** A read may have brought too little for a message. */
+    /** Reads again if the last read was too short for a complete message. */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         context.fireChannelReadComplete();
@@ -50,7 +50,10 @@ final class OneByOne extends ChannelDuplexHandler {
         }
     }
 
-    /** The next handler may ask for more while it is given one: that is for the loop, not for a deeper call. */
+    /**
+     * The next handler may request more while it handles a message. The loop serves that request, which avoids
+     * recursion.
+     */
     private void give(ChannelHandlerContext context) {
         if (giving) {
             return;

@@ -19,7 +19,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** A request that is answered here: read whole, answered on a thread of its own, and written at the client's pace. */
+/**
+ * A request that the daemon handles itself. The request is read completely and handled on its own thread, and the
+ * response is written as fast as the client reads it.
+ */
 final class OwnExchange implements Exchange {
     private final ClientConnection client;
     private final HttpRequest request;
@@ -50,7 +53,7 @@ final class OwnExchange implements Exchange {
         piece.content().readBytes(bytes);
         piece.release();
         if (body.size() + bytes.length > HttpLimits.BODY_BYTES) {
-            client.refuse(413, "the body of the request is larger than " + HttpLimits.BODY_BYTES + " bytes");
+            client.refuse(413, "the request body is larger than " + HttpLimits.BODY_BYTES + " bytes");
             return;
         }
         body.writeBytes(bytes);
@@ -80,7 +83,7 @@ final class OwnExchange implements Exchange {
             var _ = client.channel().close();
         } catch (RuntimeException fault) {
             client.report(fault);
-            write(ApiMessage.of(500, "the daemon could not answer; its log says why"));
+            write(ApiMessage.of(500, "internal error; see the daemon's log for details"));
         }
     }
 
@@ -107,14 +110,14 @@ final class OwnExchange implements Exchange {
         end(client.channel().writeAndFlush(response));
     }
 
-    /** The head goes at once: clients wait for it before they say that they follow. */
+    /** Sends the headers immediately, because clients wait for them before they report that they are following. */
     private void write(ApiAnswer.Flow answer) throws IOException, InterruptedException {
         var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()));
         answer.headers().forEach(head.headers()::set);
         HttpUtil.setTransferEncodingChunked(head, true);
         flowing = true;
         if (client.isInputEnded()) {
-            throw new IOException("the client has gone");
+            throw new IOException("the client disconnected");
         }
         written(client.channel().writeAndFlush(head));
         answer.source()
@@ -126,7 +129,7 @@ final class OwnExchange implements Exchange {
     private static void written(ChannelFuture write) throws IOException, InterruptedException {
         write.await();
         if (!write.isSuccess()) {
-            throw new IOException("the client has gone", write.cause());
+            throw new IOException("the client disconnected", write.cause());
         }
     }
 
@@ -140,7 +143,7 @@ final class OwnExchange implements Exchange {
         });
     }
 
-    /** Whoever follows something and sends no more has gone, as far as Docker is concerned. */
+    /** As in Docker, a client that half-closes during a streamed response counts as disconnected. */
     @Override
     public void inputEnded() {
         if (flowing) {

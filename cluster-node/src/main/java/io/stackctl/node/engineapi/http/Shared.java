@@ -5,7 +5,11 @@ import io.stackctl.node.net.EventLoops;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What all connections of the socket have in common. {@code streams}: bounds what those that are no HTTP any more hold. */
+/**
+ * The state shared by all connections of the API server.
+ *
+ * @param streams limits the bytes buffered by hijacked (raw) connections
+ */
 record Shared(EventLoops loops, EngineAddress engine, Endpoints endpoints, BufferBudget streams) {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 

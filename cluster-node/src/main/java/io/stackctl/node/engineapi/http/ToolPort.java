@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 
-/** A port by which Docker's tools of other machines reach what the socket answers. */
+/** The TCP port on which remote Docker clients reach the same API as on the local socket. */
 public final class ToolPort implements AutoCloseable {
     private final Channel listener;
     private final Connections connections;
@@ -40,7 +40,7 @@ public final class ToolPort implements AutoCloseable {
         return new ToolPort(bound.channel(), connections);
     }
 
-    /** The one that was given when 0 was asked for. */
+    /** Returns the bound port, which the kernel chose if 0 was requested. */
     public int port() {
         return ((InetSocketAddress) listener.localAddress()).getPort();
     }

@@ -11,7 +11,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.stackctl.node.ingress.BufferBudget;
 import io.stackctl.node.ingress.RelayEnd;
 
-/** Two connections that speak HTTP no more: bytes go both ways, and each side may end before the other. */
+/** Joins two hijacked connections. Raw bytes flow in both directions, and each direction can close independently. */
 final class Tunnel {
     private Tunnel() {}
 
@@ -26,7 +26,7 @@ final class Tunnel {
         }
     }
 
-    /** What has arrived already goes from handler to handler, in its order, as each is taken out. */
+    /** As each handler is removed, it passes its buffered data to the next handler in order. */
     private static void relay(Channel channel, RelayEnd end) {
         var pipeline = channel.pipeline();
         pipeline.removeLast();
@@ -39,7 +39,7 @@ final class Tunnel {
         pipeline.remove(OneByOne.class);
     }
 
-    /** Takes the bytes out of what the codec had read. */
+    /** Unwraps the bytes that the HTTP codec had already decoded. */
     private static final class Content extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {

@@ -1,4 +1,7 @@
-/** HTTP on the socket: requests answered here, and requests that go on to the engine as they are. Start at {@code ApiServer}. */
+/**
+ * The HTTP server of the API socket. It handles some requests itself and proxies the rest to the engine unchanged.
+ * Start at {@code ApiServer}.
+ */
 @NullMarked
 package io.stackctl.node.engineapi.http;
 

@@ -4,7 +4,7 @@ import io.stackctl.node.engineapi.http.ApiAnswer;
 import io.stackctl.node.engineapi.http.ApiMessage;
 import io.stackctl.wire.engine.SpecException;
 
-/** Why a request gets no answer but a sentence, in Docker's words where it has them. */
+/** An error response, with Docker's message where there is one. */
 public final class ApiException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -16,8 +16,8 @@ public final class ApiException extends Exception {
     }
 
     /**
-     * What is wrong with a spec. Docker's reader of JSON speaks for itself, its manager through the call that it was asked by, which
-     * takes an expression that it cannot read for an accident.
+     * Converts a spec error into Docker's form. JSON decoding errors have no prefix. Validation errors have the gRPC
+     * prefix, and Docker reports an unparsable constraint as an internal error.
      */
     static ApiException of(SpecException wrong) {
         var sentence = String.valueOf(wrong.getMessage());
@@ -33,7 +33,11 @@ public final class ApiException extends Exception {
         return new ApiException(400, sentence);
     }
 
-    /** {@code kind}: such as {@code service}. */
+    /**
+     * Returns a 404 error.
+     *
+     * @param kind the object type, such as {@code service}
+     */
     static ApiException notFound(String kind, String nameOrId) {
         return new ApiException(404, kind + " " + nameOrId + " not found");
     }

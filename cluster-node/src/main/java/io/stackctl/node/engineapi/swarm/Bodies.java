@@ -11,7 +11,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** JSON that comes and goes. */
+/** Reads JSON request bodies and builds JSON responses. */
 final class Bodies {
     static final JsonMapper JSON = JsonMapper.shared();
     static final Map<String, String> TYPE = Map.of("Content-Type", "application/json");
@@ -35,7 +35,7 @@ final class Bodies {
         return new ApiAnswer.Whole(status, Map.of(), "");
     }
 
-    /** The object that a client sent; an empty body is an empty object. */
+    /** Parses the request body as a JSON object. An empty body counts as an empty object. */
     static JsonNode read(ApiRequest request) throws ApiException {
         var type = request.header("Content-Type").orElse("");
         if (request.body().size() > 0 && !type.split(";", 2)[0].strip().equals("application/json")) {
@@ -48,9 +48,9 @@ final class Bodies {
             if (json.isObject()) {
                 return json;
             }
-            throw ApiException.invalid("invalid JSON: an object is expected");
+            throw ApiException.invalid("invalid JSON: expected an object");
         } catch (JacksonException malformed) {
-            // The rest of the message repeats what was sent, which may be secret.
+            // The full message quotes the input, which may contain secrets.
             throw ApiException.invalid("invalid JSON: " + malformed.getOriginalMessage());
         }
     }

@@ -9,19 +9,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What clients have done to the cluster, by whichever manager leads. Each call ends when it is done, or refuses with the reason. */
+/**
+ * The changes that clients can request from the leader. Each call blocks until the change is applied, or throws with
+ * the reason.
+ */
 public interface Changes {
     /**
-     * Makes a service; gives its id.
+     * Creates a service and returns its ID.
      *
-     * @param login to the registry of its image, as the client sent it
-     * @param stack that is deployed with it, call by call; here and below
+     * @param login the registry credentials for its image, as the client sent them
+     * @param stack the stack that is being deployed one API call at a time; the same applies to the methods below
      */
     String createService(ServiceSpec spec, Optional<String> login, Optional<String> stack)
             throws ApiException, InterruptedException;
 
-    /** {@code version}: of the spec that this one was made from. {@code start}: the service starts again if it was stopped.
+    /**
+     * Updates a service.
      *
+     * @param version the version of the spec that the new spec is based on
+     * @param start whether to start the service if it is stopped
      * @return warnings for the client
      */
     List<String> updateService(
@@ -33,23 +39,23 @@ public interface Changes {
 
     void removeService(String id, Optional<String> stack) throws ApiException, InterruptedException;
 
-    /** {@code kind}: a secret or a config; gives its id. */
+    /** Creates a secret or config, depending on {@code kind}, and returns its ID. */
     String createContent(
             ObjectKind kind, String name, SortedMap<String, String> labels, Bytes content, Optional<String> templating)
             throws ApiException, InterruptedException;
 
-    /** {@code labels}: in the place of those that it has. */
+    /** Replaces all labels of a secret or config. */
     void labelContent(ObjectKind kind, String id, SortedMap<String, String> labels)
             throws ApiException, InterruptedException;
 
     void removeContent(ObjectKind kind, String id, Optional<String> stack) throws ApiException, InterruptedException;
 
-    /** Gives its id. */
+    /** Creates a network and returns its ID. */
     String createNetwork(NetworkSpec spec) throws ApiException, InterruptedException;
 
     void removeNetwork(String id, Optional<String> stack) throws ApiException, InterruptedException;
 
-    /** {@code labels}: in the place of those that it has. */
+    /** Updates a node. {@code labels} replaces all existing labels. */
     void updateNode(Node node, Node.Role role, Node.Availability availability, SortedMap<String, String> labels)
             throws ApiException, InterruptedException;
 

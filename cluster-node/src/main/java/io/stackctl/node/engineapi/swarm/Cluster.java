@@ -4,14 +4,17 @@ import io.stackctl.cluster.ClusterState;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The daemon, as the API needs it. Each call refuses in Docker's words what this node cannot do. */
+/** The API's view of the daemon. A call that this node cannot serve fails with Docker's message. */
 public interface Cluster {
     LocalNode self() throws InterruptedException;
 
-    /** Everything that was acknowledged before the call. */
+    /** Returns a state that includes every write acknowledged before this call. */
     ClusterState state() throws ApiException, InterruptedException;
 
-    /** Waits until there is a later state, or the time is over; the newest. Empty when this node manages no more. */
+    /**
+     * Waits for a newer state or for the timeout, and returns the latest state. Returns empty if this node is no longer
+     * a manager.
+     */
     Optional<ClusterState> after(ClusterState seen, Duration limit) throws InterruptedException;
 
     Managers managers() throws ApiException, InterruptedException;

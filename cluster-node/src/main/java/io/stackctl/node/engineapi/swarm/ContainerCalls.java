@@ -12,9 +12,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Containers that somebody makes beside the stacks. The engine's own resolver knows the names of other such containers alone, and asks name
- * servers for the rest: from the machine, where nobody can tell for whom, unless the container was given one. So those on a network of the
- * cluster are given the node's.
+ * Handles the creation of standalone containers. The engine's embedded DNS resolver only knows other standalone
+ * containers. It forwards other queries from the host's network namespace, which hides the querying container, unless
+ * the container has its own DNS server. Containers on a cluster network are therefore given the node's DNS server.
  */
 final class ContainerCalls implements SwarmEndpoints.Group {
     private final LocalEngine engine;
@@ -30,7 +30,7 @@ final class ContainerCalls implements SwarmEndpoints.Group {
                 : Optional.empty();
     }
 
-    /** What is wrong with a request, the engine says best. */
+    /** Invalid requests are forwarded unchanged, because the engine reports their errors best. */
     private ApiAnswer create(ApiRequest request) {
         try {
             var container = Bodies.read(request);
@@ -50,7 +50,7 @@ final class ContainerCalls implements SwarmEndpoints.Group {
         }
     }
 
-    /** By the names that the client has for them. */
+    /** Returns the container's networks, as the client named them. */
     private static Iterable<String> networks(JsonNode container) {
         var networks = new TreeSet<String>();
         container
@@ -59,7 +59,7 @@ final class ContainerCalls implements SwarmEndpoints.Group {
                 .propertyNames()
                 .forEach(networks::add);
         networks.add(container.path("HostConfig").path("NetworkMode").asString(""));
-        // Those that each engine has, and the namespaces of other containers.
+        // Skip the engine's predefined networks and other containers' namespaces.
         networks.removeIf(name -> name.isEmpty()
                 || name.contains(":")
                 || List.of("default", "bridge", "host", "none").contains(name));

@@ -22,14 +22,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Secrets, or configs, as clients read them. */
+/** Lists and inspects secrets or configs. */
 final class ContentReads {
     private static final List<String> KEYS = List.of("id", "name", "names", Filters.LABEL);
 
     private final String kind;
     private final List<Content> all;
 
-    /** {@code content}: of a config. */
+    /** A secret or config. {@code content} is present only for a config. */
     record Content(
             String id,
             String name,
@@ -43,12 +43,12 @@ final class ContentReads {
         this.all = all.toList();
     }
 
-    /** Whether it goes with its stack, which is on its way out: its name is free already. */
+    /** Whether the object is being removed with its stack, in which case its name is already free. */
     private static boolean leaves(ClusterState state, Optional<StackId> stack) {
         return stack.flatMap(state.stacks()::get).filter(Stack::removing).isPresent();
     }
 
-    /** Whether there is one with that id, which {@link #leaves}. */
+    /** Whether an object with that ID exists and is being removed with its stack; see {@link #leaves}. */
     static boolean leaves(ClusterState state, ObjectKind kind, String id) {
         var stack = kind == ObjectKind.SECRET
                 ? state.secrets().get(new SecretId(id)).flatMap(StoredSecret::stack)
@@ -87,8 +87,8 @@ final class ContentReads {
     }
 
     /**
-     * Under each name the newest: Docker knows one of a name, and the others are there for services that still use them, or may go
-     * back to them.
+     * Returns the newest object of each name. Docker has one object per name; older versions are kept for services that
+     * still use them or may roll back to them.
      */
     private Stream<Content> newest() {
         var newest = new TreeMap<String, Content>();

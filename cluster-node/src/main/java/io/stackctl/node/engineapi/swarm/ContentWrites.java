@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Making, changing and removing secrets and configs. */
+/** Creates, updates and removes secrets and configs. */
 final class ContentWrites implements SwarmEndpoints.Group {
-    /** How long tasks may take to end; longer than most are given to stop. */
+    /** How long to wait for tasks to stop. Longer than most stop grace periods. */
     private static final Duration TASKS_END = Duration.ofMinutes(1);
 
     private final Cluster cluster;
@@ -62,11 +62,11 @@ final class ContentWrites implements SwarmEndpoints.Group {
 
     private ApiAnswer create(ObjectKind kind, ApiRequest request) throws ApiException, InterruptedException {
         var body = new Part(kind == ObjectKind.SECRET ? "SecretSpec" : "ConfigSpec", Bodies.read(request));
-        // Refused here with the right status when this node is no manager, before anything of the secret goes on.
+        // Fail here with the correct status if this node is not a manager, before the secret is sent anywhere.
         var _ = cluster.state();
         try {
             if (!body.part("Driver").text("Name").isEmpty()) {
-                throw ApiException.invalid("secrets cannot come from a driver here: give the content itself");
+                throw ApiException.invalid("secret drivers are not supported: provide the secret's data directly");
             }
             var id = changes.createContent(
                     kind,
@@ -84,11 +84,11 @@ final class ContentWrites implements SwarmEndpoints.Group {
         try {
             return Bytes.of(Base64.getDecoder().decode(encoded));
         } catch (IllegalArgumentException wrong) {
-            throw ApiException.invalid("invalid JSON: Data is not encoded in base64");
+            throw ApiException.invalid("invalid JSON: Data is not valid base64");
         }
     }
 
-    /** Only labels change. Clients send what they have again with each deploy, mostly for nothing. */
+    /** Only labels can change. Clients resend the object with every deploy, usually unchanged. */
     private ApiAnswer update(ObjectKind kind, ApiRequest request, String nameOrId)
             throws ApiException, InterruptedException {
         long version = Versions.of(kind.text(), request.path());
@@ -125,8 +125,9 @@ final class ContentWrites implements SwarmEndpoints.Group {
     }
 
     /**
-     * Clients remove a stack's services and then at once what those used. Docker's services are gone by then; the tasks of ours end
-     * first, and need what they have until they did. What a stack owns goes with it.
+     * Clients remove a stack's services and then immediately its secrets and configs. In Docker the services are gone
+     * by then, but here their tasks stop first and need these objects until they have stopped. Objects that a stack
+     * owns are removed with the stack.
      */
     private ApiAnswer remove(ObjectKind kind, String nameOrId) throws ApiException, InterruptedException {
         if (ContentReads.leaves(cluster.state(), kind, nameOrId)) {
@@ -148,7 +149,7 @@ final class ContentWrites implements SwarmEndpoints.Group {
         }
     }
 
-    /** Services use it, and all that do are on their way out. */
+    /** Whether the object is in use only by services that are being removed. */
     private static boolean isLeftByAll(ClusterState state, ObjectKind kind, String name) {
         var users = state.services()
                 .values()

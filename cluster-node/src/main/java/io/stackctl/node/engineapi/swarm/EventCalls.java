@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Events of the cluster and of this node's engine, in one stream. */
+/** Merges cluster events and this node's engine events into one stream. */
 final class EventCalls implements SwarmEndpoints.Group {
-    /** How long a change of the cluster is waited for at a time. */
+    /** Timeout of each wait for a cluster change. */
     private static final Duration WAIT = Duration.ofSeconds(10);
 
     private final Cluster cluster;
@@ -58,7 +58,7 @@ final class EventCalls implements SwarmEndpoints.Group {
                     }
                 }
                 follow(begin, until, filters, shared);
-                // Until a time that is over, the engine ends by itself.
+                // The engine ends its stream by itself once the until time has passed.
                 copying.join();
             } finally {
                 local.ifPresent(LocalEvents::close);
@@ -91,7 +91,7 @@ final class EventCalls implements SwarmEndpoints.Group {
         }
     }
 
-    /** Empty while the engine is away: the cluster's events can be had all the same. */
+    /** Returns empty while the engine is down. Cluster events are still available. */
     private Optional<LocalEvents> engineEvents(ApiPath path) {
         try {
             return Optional.of(engine.events(
@@ -111,13 +111,13 @@ final class EventCalls implements SwarmEndpoints.Group {
                 }
             }
         } catch (RuntimeFailure | IOException over) {
-            // The engine is away, or the client.
+            // The engine or the client has disconnected.
         } catch (InterruptedException over) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** The engine may still have one of its own, out of which stacks move. */
+    /** The engine may still be in its own Docker swarm while stacks are migrated from it. */
     private static boolean isOfOtherSwarm(String event) {
         return event.contains("\"swarm\"")
                 && JsonMapper.shared()
@@ -127,7 +127,7 @@ final class EventCalls implements SwarmEndpoints.Group {
                         .equals("swarm");
     }
 
-    /** Two write to one client, a whole event at a time. */
+    /** Lets two threads write to one client, one whole event at a time. */
     private record SharedSink(Sink client, ReentrantLock lock) {
         void write(SwarmEvent event, Filters filters) throws IOException, InterruptedException {
             if (event.fits(filters)) {

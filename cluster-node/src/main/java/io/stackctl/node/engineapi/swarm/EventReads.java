@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** What happened between two states. */
+/** Derives Docker events from the differences between two states. */
 final class EventReads {
     private final ClusterState before;
     private final ClusterState after;
@@ -37,7 +37,10 @@ final class EventReads {
         this.after = after;
     }
 
-    /** Each client that follows asks this for each change of the cluster, so it costs what changed and not what there is. */
+    /**
+     * Runs for every streaming client on every change, so its cost is proportional to the change and not to the cluster
+     * size.
+     */
     static List<SwarmEvent> between(ClusterState before, ClusterState after) {
         var reads = new EventReads(before, after);
         reads.compare(
@@ -78,7 +81,7 @@ final class EventReads {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Each state has the specs of its own services. */
+    /** A removed service's spec exists only in the earlier state. */
     private SortedMap<String, String> attributes(Service service) {
         var spec = (after.specs().contains(service.spec()) ? after : before).spec(service);
         var attributes = named(service.name());
@@ -96,7 +99,11 @@ final class EventReads {
         return new TreeMap<>(Map.of("name", name));
     }
 
-    /** {@code there}: whether clients still find it. */
+    /**
+     * Adds the events for one table.
+     *
+     * @param there whether an object is still visible to clients
+     */
     private <K extends Comparable<K>, T> void compare(
             String type,
             Function<ClusterState, Table<K, T>> table,
@@ -147,7 +154,10 @@ final class EventReads {
         return changes;
     }
 
-    /** What was made after a time, and is still there: nothing else of the past is kept. */
+    /**
+     * Returns create events for the existing objects that were created since that time. No other history is available
+     * here.
+     */
     static List<SwarmEvent> since(ClusterState state, Instant since) {
         var events = new ArrayList<SwarmEvent>();
         state.networks().values().forEach(it -> made(events, "network", it.id().value(), it.name(), it.createdAt()));

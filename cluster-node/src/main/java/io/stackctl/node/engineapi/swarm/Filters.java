@@ -14,8 +14,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a list is narrowed to: JSON in the query, as {@code {"name":{"web":true}}} or {@code {"name":["web"]}}. Of several values of one
- * key any will do, but for labels, which all count.
+ * The filters of a list request: JSON in the query, such as {@code {"name":{"web":true}}} or {@code {"name":["web"]}}.
+ * An object must match any one value of a key, except for labels, where it must match all.
  */
 final class Filters {
     static final String LABEL = "label";
@@ -26,7 +26,10 @@ final class Filters {
         this.values = values;
     }
 
-    /** Whatever keys there are: somebody else has looked at them, or none is wrong. */
+    /**
+     * Parses filters without validating the keys, for requests where they are validated elsewhere or any key is
+     * allowed.
+     */
     static Filters any(ApiPath path) throws ApiException {
         var text = path.parameter("filters").orElse("");
         return text.isEmpty()
@@ -40,7 +43,11 @@ final class Filters {
         return new TreeSet<>(values.keySet());
     }
 
-    /** {@code allowed}: the keys of this list. */
+    /**
+     * Parses filters.
+     *
+     * @param allowed the valid keys for this list
+     */
     static Filters of(ApiPath path, List<String> allowed) throws ApiException {
         var values = new TreeMap<String, List<String>>();
         var text = path.parameter("filters").orElse("");
@@ -64,7 +71,7 @@ final class Filters {
                 return json;
             }
         } catch (JacksonException malformed) {
-            // As much as Docker says of it.
+            // Docker gives no further detail either.
         }
         throw ApiException.invalid("invalid filter");
     }
@@ -89,17 +96,17 @@ final class Filters {
         return !get(key).isEmpty();
     }
 
-    /** Whether the key is not asked for, or one of its values fits. */
+    /** Whether the key is absent or one of its values matches. */
     boolean any(String key, Predicate<String> fits) {
         return !has(key) || get(key).stream().anyMatch(fits);
     }
 
-    /** As {@link #any}, for what an object has one of. */
+    /** Like {@link #any}, for a single-valued attribute of an object. */
     boolean any(String key, String own, BiPredicate<String, String> fits) {
         return any(key, wanted -> fits.test(own, wanted));
     }
 
-    /** {@code key} or {@code key=value}, all of them. */
+    /** Whether the labels match every {@code key} or {@code key=value} filter. */
     boolean labels(String key, SortedMap<String, String> own) {
         return get(key).stream().allMatch(wanted -> {
             int equals = wanted.indexOf('=');

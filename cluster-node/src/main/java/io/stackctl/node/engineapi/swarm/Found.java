@@ -5,11 +5,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The one object that a path names, or docker's sentence why there is none. */
+/** Resolves a name or ID to exactly one object, or fails with Docker's message. */
 final class Found {
     private Found() {}
 
-    /** {@code kind}: for the sentence when there is none, or more than one. */
+    /**
+     * Finds the object.
+     *
+     * @param kind the object type, for the error message if there are no matches or several
+     */
     static <T> T one(
             String kind, String nameOrId, Supplier<Stream<T>> all, Function<T, String> id, Function<T, String> name)
             throws ApiException {

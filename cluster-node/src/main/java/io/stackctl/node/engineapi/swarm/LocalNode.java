@@ -3,15 +3,15 @@ package io.stackctl.node.engineapi.swarm;
 import java.util.List;
 
 /**
- * The node whose socket was asked.
+ * The node that received the API request.
  *
- * @param address where other nodes reach it, HOST:PORT
- * @param problem what keeps it out of its cluster; empty when nothing does
- * @param managers where it finds managers, HOST:PORT
+ * @param address the advertised address, as HOST:PORT
+ * @param problem why the node cannot take part in its cluster; empty if there is no problem
+ * @param managers the managers' addresses, as HOST:PORT
  */
 public record LocalNode(
         State state, String id, String address, boolean manager, String problem, List<String> managers) {
-    /** Whether it is in a cluster, in Docker's words. */
+    /** The node's swarm state, using Docker's names. */
     public enum State {
         INACTIVE,
         ACTIVE,

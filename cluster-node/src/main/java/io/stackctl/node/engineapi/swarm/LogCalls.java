@@ -14,14 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Logs of services and tasks. */
+/** Handles the service and task log endpoints. */
 final class LogCalls implements SwarmEndpoints.Group {
     private static final long NANOS = 1_000_000_000;
 
     private final Cluster cluster;
     private final Logs logs;
 
-    /** {@code terminal}: its output is one stream, without frames. */
+    /**
+     * The service or task to read logs from.
+     *
+     * @param terminal whether it has a TTY, in which case its output is one unframed stream
+     */
     private record Target(String id, boolean terminal) {}
 
     LogCalls(Cluster cluster, Logs logs) {
@@ -92,7 +96,7 @@ final class LogCalls implements SwarmEndpoints.Group {
         }
     }
 
-    /** Seconds, or seconds and nanoseconds, since 1970; 0 for the beginning. */
+    /** Parses a Unix timestamp in seconds, with an optional fraction. 0 means from the beginning. */
     private static Optional<Instant> since(ApiPath path) throws ApiException {
         var text = path.parameter("since").orElse("");
         if (text.isEmpty() || text.equals("0")) {

@@ -7,15 +7,16 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 
 /**
- * Lines as clients read them: each in a frame that names its stream, but for those of a terminal.
+ * Encodes log lines in Docker's stream format. Each line gets a frame header that names its stream, except for TTY
+ * output.
  *
- * @param details where each comes from, in front of it
+ * @param details whether to prefix each line with its node, service and task IDs
  */
 record LogFrames(boolean details, boolean timestamps, boolean terminal) {
     private static final int HEAD = 8;
     private static final byte STDOUT = 1;
     private static final byte STDERR = 2;
-    /** Clients end with what comes in it. */
+    /** Clients fail with the message in this stream. */
     private static final byte ERROR = 3;
 
     private static final DateTimeFormatter TIME =

@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What tasks write, from whichever nodes they run on. */
+/** Reads task logs from all nodes that the tasks run on. */
 public interface Logs {
     /**
-     * Which lines are wanted.
+     * The options of a log request.
      *
-     * @param target id of a service or task
-     * @param tail lines of each task, from the end; empty for all
+     * @param target the ID of a service or task
+     * @param tail the number of lines from the end of each task's log; empty for all
      */
     record Wish(
             String target,
@@ -22,18 +22,18 @@ public interface Logs {
             Optional<Instant> since,
             OptionalLong tail) {}
 
-    /** One line, with or without its end. */
+    /** One log line, with or without a trailing newline. */
     record Line(String task, String service, String node, Instant at, boolean stderr, Bytes text) {}
 
-    /** Takes lines, at its own pace. */
+    /** Receives lines. May block to apply backpressure. */
     interface Reader {
         void line(Line line) throws IOException, InterruptedException;
     }
 
     /**
-     * Reads until the lines have ended; of a follower until its thread is interrupted.
+     * Reads until the logs end or, when following, until the thread is interrupted.
      *
-     * @return why lines are missing; empty when none is
+     * @return why lines are missing; empty if the logs are complete
      */
     Optional<String> read(Wish wish, Reader reader) throws ApiException, IOException, InterruptedException;
 }

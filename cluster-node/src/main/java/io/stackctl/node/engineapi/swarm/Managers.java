@@ -5,7 +5,12 @@ import io.stackctl.inspect.NodeDetails;
 import java.util.List;
 import java.util.Optional;
 
-/** What the manager that leads hears of the others. {@code leader}, {@code silent}: ids of nodes. */
+/**
+ * The managers' status as the leader sees it.
+ *
+ * @param leader the leader's node ID
+ * @param silent the node IDs of the unreachable managers
+ */
 public record Managers(String leader, List<String> silent) {
     public Managers {
         silent = List.copyOf(silent);

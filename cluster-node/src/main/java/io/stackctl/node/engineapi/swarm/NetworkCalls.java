@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Networks of the cluster, among those of the engine. */
+/** Handles the network endpoints, combining the cluster's networks with the engine's. */
 final class NetworkCalls implements SwarmEndpoints.Group {
     private static final String SWARM = "swarm";
 
@@ -55,8 +55,8 @@ final class NetworkCalls implements SwarmEndpoints.Group {
     }
 
     /**
-     * The engine looks at the filters first: it knows more of them, and what is wrong with the rest. While stacks move out of its own
-     * swarm, that has networks by the same names, which are none of the cluster's.
+     * The engine gets the filters first, because it supports more of them and reports invalid filters. During a
+     * migration, the engine's own swarm has networks with the same names, which do not belong to this cluster.
      */
     private ApiAnswer list(ApiPath path) throws ApiException, InterruptedException {
         var all = new ArrayList<String>();
@@ -120,7 +120,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
                         "rpc error: code = AlreadyExists desc = ingress network ("
                                 + network.id().value() + ") is already present"))
                 .orElseGet(() ->
-                        ApiException.invalid("the cluster makes the ingress network itself, when a service needs it"));
+                        ApiException.invalid("the ingress network is created automatically when a service needs it"));
     }
 
     private ApiAnswer remove(String nameOrId) throws ApiException, InterruptedException {
@@ -130,7 +130,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
                         .get(new NetworkId(nameOrId))
                         .filter(Network::removing)
                         .isPresent()) {
-            // Clients remove a stack's services first, and its networks go with the last of them.
+            // Clients remove a stack's services first, and its networks are removed with the last service.
             return Bodies.nothing(204);
         }
         var network = managing() ? new NetworkReads(cluster.state()).find(nameOrId) : Optional.<Network>empty();
@@ -142,7 +142,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         return Bodies.nothing(204);
     }
 
-    /** Networks that each engine has, which a service may name as well. */
+    /** The engine's predefined networks, which services may also use. */
     private static Optional<Fields> predefined(String name) {
         return name.equals("bridge") || name.equals("host")
                 ? Optional.of(new Fields()

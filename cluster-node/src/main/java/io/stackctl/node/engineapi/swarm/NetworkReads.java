@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The cluster's networks as clients read them. */
+/** Lists and inspects the cluster's networks. */
 final class NetworkReads {
-    /** The engine's own keys; it refuses others for the two of us. */
+    /** The engine's filter keys. The engine has already rejected any others. */
     private static final List<String> KEYS =
             List.of("id", "name", "driver", "scope", Filters.LABEL, "type", "dangling");
 
@@ -26,7 +26,7 @@ final class NetworkReads {
         return state.networks().values().filter(network -> !network.removing());
     }
 
-    /** Empty when it may be one of the engine's own. */
+    /** Returns empty if the cluster has no such network, in which case it may be one of the engine's. */
     Optional<Network> find(String nameOrId) throws ApiException {
         try {
             return Optional.of(Found.one(

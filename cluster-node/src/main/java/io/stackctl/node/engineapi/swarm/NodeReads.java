@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Nodes as clients read them. */
+/** Lists and inspects nodes. */
 final class NodeReads {
     private static final List<String> KEYS = List.of("id", "name", "role", "membership", Filters.LABEL, "node.label");
 

@@ -10,7 +10,7 @@ import io.stackctl.wire.engine.Words;
 import java.util.List;
 import java.util.Optional;
 
-/** Changing and removing nodes. */
+/** Updates and removes nodes. */
 final class NodeWrites implements SwarmEndpoints.Group {
     private final Cluster cluster;
     private final Changes changes;

@@ -7,7 +7,7 @@ import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads of services, tasks, nodes, secrets and configs. */
+/** Handles the list and inspect endpoints of services, tasks, nodes, secrets and configs. */
 final class ObjectCalls implements SwarmEndpoints.Group {
     private final Cluster cluster;
 

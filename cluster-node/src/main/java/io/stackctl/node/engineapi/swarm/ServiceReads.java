@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Services as clients read them. */
+/** Lists and inspects services. */
 final class ServiceReads {
     private static final List<String> KEYS = List.of("id", "name", Filters.LABEL, "mode", "runtime");
 
@@ -89,8 +89,8 @@ final class ServiceReads {
     }
 
     /**
-     * Whether the last update replaced tasks. One that did not, such as another number of replicas, has no status: where clients read that
-     * an update is completed, they do not wait for the tasks.
+     * Whether the last update replaced tasks. An update that did not, such as scaling, must have no update status,
+     * because clients that see a completed update do not wait for the tasks.
      */
     private static boolean rolledOut(ServiceSpec spec, Optional<ServiceSpec> previous) {
         return !spec.mode().job()
@@ -107,7 +107,7 @@ final class ServiceReads {
                 .flatMap(state.specs()::get);
     }
 
-    /** Each spec of a job is another run of it, counted from 0. */
+    /** Each spec version of a job is a new iteration, counted from 0. */
     static long iteration(SpecVersion version) {
         return version.value() - SpecVersion.FIRST.value();
     }
@@ -129,7 +129,7 @@ final class ServiceReads {
     private Fields counts(Service service, List<NodeId> down) {
         List<Task> tasks = state.tasks().of(service.id()).values().toList();
         var counts = ServiceCounts.of(service, state.spec(service).mode(), tasks, down);
-        // Docker's count for a job does not go down with what is done.
+        // In Docker, a job's desired task count does not decrease as tasks complete.
         long wanted = !service.stopped() && state.spec(service).mode() instanceof Mode.ReplicatedJob job
                 ? job.concurrent()
                 : counts.wanted();

@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Making, changing and removing services. */
+/** Creates, updates and removes services. */
 final class ServiceWrites implements SwarmEndpoints.Group {
     private static final String LOGIN = "X-Registry-Auth";
-    /** An empty object in base64, which clients send when they have no login. */
+    /** An empty JSON object in base64, which clients send when they have no credentials. */
     private static final String NO_LOGIN = "e30";
 
     private final Cluster cluster;
@@ -98,13 +98,13 @@ final class ServiceWrites implements SwarmEndpoints.Group {
             var spec = read(given, running, state);
             check(service, running.mode(), spec);
             var stack = isFromFile(given, state) ? StackLabel.of(spec.labels()) : Optional.<String>empty();
-            // Clients read no replicas of a service that is stopped, and send none back with what they change.
+            // A stopped service is reported with 0 replicas, and clients send that value back with their update.
             boolean staysStopped =
                     service.stopped() && stack.isEmpty() && spec.mode().equals(new Mode.Replicated(0));
             var wanted = staysStopped ? spec.withMode(running.mode()) : spec;
             var all =
                     changes.updateService(service.id().value(), version, wanted, !staysStopped, login(request), stack);
-            // The calls of docker stack deploy form a release of their own, and join none.
+            // The calls of docker stack deploy form their own release and never join an existing release.
             warnings = stack.isEmpty() ? all : List.of();
         }
         return Bodies.of(
@@ -115,8 +115,8 @@ final class ServiceWrites implements SwarmEndpoints.Group {
     }
 
     /**
-     * Whether the spec was made from a compose file, and not from the one that the service has: clients read the ids of networks, and a
-     * file has their names. What is changed by hand is no deploy of the stack.
+     * Whether the spec was built from a compose file and not from the service's current spec. An inspected spec has
+     * network IDs, whereas a compose file has network names. A manual update is not a stack deploy.
      */
     private static boolean isFromFile(Part spec, ClusterState state) throws ApiException {
         try {

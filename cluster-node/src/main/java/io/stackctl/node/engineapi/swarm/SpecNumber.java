@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.SortedMap;
 
 /**
- * The version of objects whose specs the cluster does not count: a number of what the spec says. It changes with the spec and with nothing
- * else, so an update that was made from an older one is told by it.
+ * Computes a version number for objects whose specs the cluster does not version, by hashing the spec. The number
+ * changes only with the spec, so it detects updates that are based on an outdated spec.
  */
 final class SpecNumber {
     private static final int POSITIVE = 0x7FFF_FFFF;
@@ -34,7 +34,7 @@ final class SpecNumber {
                 trust.map(Trust::externals)));
     }
 
-    /** Zero would be left out. */
+    /** A zero value would be omitted from the JSON. */
     private static long number(int hash) {
         return Math.max(1, hash & POSITIVE);
     }

@@ -5,11 +5,11 @@ import io.stackctl.spec.Namespace;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Docker has no stacks: its tool writes on each object to which one it belongs. */
+/** Reads the stack label. The Docker API has no stack objects; the Docker CLI labels each object with its stack. */
 public final class StackLabel {
     private StackLabel() {}
 
-    /** Empty without the label, and when it holds what is no name of a stack. */
+    /** Returns empty if the label is missing or is not a valid stack name. */
     public static Optional<String> of(SortedMap<String, String> labels) {
         return Optional.ofNullable(labels.get(Namespace.LABEL)).filter(DnsName::valid);
     }

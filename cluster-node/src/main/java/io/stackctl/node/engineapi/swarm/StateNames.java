@@ -11,7 +11,7 @@ import io.stackctl.spec.ContentVersion;
 import io.stackctl.wire.engine.KnownNames;
 import java.util.Optional;
 
-/** What the ids of a state stand for. */
+/** Resolves the IDs in a spec against a cluster state. */
 record StateNames(ClusterState state) implements KnownNames {
     @Override
     public String network(String nameOrId) {

@@ -15,7 +15,7 @@ import io.stackctl.wire.engine.SpecException;
 import java.util.List;
 import java.util.Optional;
 
-/** The cluster as a whole: its settings, join tokens and unlock key. */
+/** Handles the swarm endpoints: cluster settings, join tokens and the unlock key. */
 final class SwarmCalls implements SwarmEndpoints.Group {
     private final Cluster cluster;
     private final SwarmChanges changes;
@@ -54,21 +54,21 @@ final class SwarmCalls implements SwarmEndpoints.Group {
                                 .text("Manager", changes.joinToken(Node.Role.MANAGER, false))));
     }
 
-    /** The engine has a swarm of its own, which must not come to be by mistake. */
+    /** Never forwarded to the engine, which would create or join its own Docker swarm by accident. */
     private ApiAnswer elsewhere(String command) throws ApiException, InterruptedException {
         if (cluster.self().state() == LocalNode.State.ACTIVE) {
             throw new ApiException(
                     503,
                     "This node is already part of a swarm. Use \"docker swarm leave\" to leave this swarm and join another one.");
         }
-        throw new ApiException(501, "this machine's swarm is stackctl's: use \"stackctl swarm " + command + "\"");
+        throw new ApiException(501, "the swarm on this node is managed by stackctl: use \"stackctl swarm " + command + "\"");
     }
 
     private ApiAnswer leave(ApiRequest request) throws ApiException, InterruptedException {
         if (request.remote()) {
             throw new ApiException(
                     403,
-                    "this acts on the machine of the daemon: run it there, or remove the node with docker node rm");
+                    "a remote client cannot make a node leave the swarm: run this command on the node, or remove " + "the node with docker node rm");
         }
         changes.leave(request.path().flag("force"));
         return Bodies.nothing(200);
@@ -106,12 +106,11 @@ final class SwarmCalls implements SwarmEndpoints.Group {
         }
     }
 
-    /** Clients send all settings; those that are as they were are no change, and zero is none. */
+    /** Clients send all settings. Unchanged and zero values are ignored. */
     private static SwarmChanges.Settings settings(Part spec, ClusterState state) throws SpecException, ApiException {
         long snapshots = spec.part("Raft").number("SnapshotInterval");
         if (snapshots != 0 && snapshots != StoreLimits.SNAPSHOT_AFTER_ENTRIES) {
-            throw ApiException.invalid("the snapshot interval cannot be changed: managers write one after "
-                    + StoreLimits.SNAPSHOT_AFTER_ENTRIES + " entries");
+            throw ApiException.invalid("the snapshot interval cannot be changed: managers write a snapshot every " + StoreLimits.SNAPSHOT_AFTER_ENTRIES + " entries");
         }
         var now = state.settings();
         var trust = state.trust();

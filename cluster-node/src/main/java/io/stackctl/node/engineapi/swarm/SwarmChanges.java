@@ -4,15 +4,19 @@ import io.stackctl.cluster.Node;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What clients have done to the cluster as a whole. */
+/** The cluster-wide changes that clients can request. */
 public interface SwarmChanges {
-    /** The token with which a machine joins; {@code rotate}: another one, and the old one is good for nothing. */
+    /**
+     * Returns the join token for a role.
+     *
+     * @param rotate whether to generate a new token, which invalidates the old token
+     */
     String joinToken(Node.Role role, boolean rotate) throws ApiException, InterruptedException;
 
-    /** Empty when managers do not lock themselves. */
+    /** Returns the unlock key, or an empty string if autolock is off. */
     String unlockKey(boolean rotate) throws ApiException, InterruptedException;
 
-    /** What is empty stays as it is. */
+    /** Settings to change. An empty value leaves its setting unchanged. */
     record Settings(
             Optional<Integer> taskHistory,
             Optional<Duration> nodeDownAfter,

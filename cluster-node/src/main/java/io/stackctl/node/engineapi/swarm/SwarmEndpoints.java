@@ -12,20 +12,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Which requests are answered from the cluster's state, and by whom. A version of the API that the engine does not speak is refused by
- * the engine, in its own words.
+ * Routes requests to the handlers that serve them from the cluster state. A request with an API version that the engine
+ * does not support is forwarded, so that the engine rejects it with its own message.
  */
 public final class SwarmEndpoints implements Endpoints {
     private final LocalEngine engine;
     private final List<Group> groups;
 
-    /** Answers what a part of the API asks. */
+    /** A group of related endpoints. */
     interface Group {
-        /** Empty when the request is none of its own. */
+        /** Returns empty if the request does not belong to this group. */
         Optional<Call> find(String method, List<String> path);
     }
 
-    /** Answers one kind of request. */
+    /** Handles one kind of request. */
     interface Call {
         ApiAnswer answer(ApiRequest request) throws ApiException, InterruptedException;
     }
@@ -48,7 +48,7 @@ public final class SwarmEndpoints implements Endpoints {
     @Override
     public Optional<Endpoint> find(String method, ApiPath path) {
         if (path.segments().contains("")) {
-            // No page of ours, as the engine will say.
+            // Not a swarm endpoint; let the engine report the error.
             return Optional.empty();
         }
         return groups.stream()
@@ -64,7 +64,7 @@ public final class SwarmEndpoints implements Endpoints {
                 return ApiAnswer.OfEngine.AS_IT_IS;
             }
         } catch (RuntimeFailure away) {
-            // The cluster's part does not depend on it.
+            // The swarm endpoints do not depend on the engine.
         }
         try {
             return signed(call.answer(request));
@@ -83,7 +83,7 @@ public final class SwarmEndpoints implements Endpoints {
         };
     }
 
-    /** As the engine does with each answer; what an answer says of these itself, it knows better. */
+    /** Adds the headers that the engine sets on every response. The response's own headers take precedence. */
     private Map<String, String> signed(Map<String, String> headers) {
         var all = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
         all.put("Docker-Experimental", "false");

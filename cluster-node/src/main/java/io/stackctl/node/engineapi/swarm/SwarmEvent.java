@@ -8,14 +8,14 @@ import java.time.Instant;
 import java.util.SortedMap;
 
 /**
- * That something in the cluster is other than it was.
+ * A Docker event for a change in the cluster.
  *
- * @param type of the object, such as {@code service}
+ * @param type the object type, such as {@code service}
  * @param action {@code create}, {@code update} or {@code remove}
- * @param attributes its name, and what changed as {@code x.old} and {@code x.new}
+ * @param attributes the object's name, and each change as {@code x.old} and {@code x.new}
  */
 record SwarmEvent(String type, String action, String id, SortedMap<String, String> attributes, Instant at) {
-    /** One line of the stream. */
+    /** Returns the event as one line of the stream. */
     String json() {
         return Json.compact(new Fields()
                         .text("Type", type)
@@ -28,7 +28,7 @@ record SwarmEvent(String type, String action, String id, SortedMap<String, Strin
                 + "\n";
     }
 
-    /** A filter that names something of the engine's leaves out all of the cluster's. */
+    /** Whether the event matches. A filter on an engine-only key excludes all cluster events. */
     boolean fits(Filters filters) {
         for (var key : filters.keys()) {
             boolean fits = switch (key) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The cluster as a whole, and this node's place in it. */
+/** Describes the cluster and this node's membership in Docker's format. */
 final class SwarmReads {
     private static final String TWO_MANAGERS = """
             WARNING: Running Swarm in a two-manager configuration. This configuration provides
@@ -26,7 +26,7 @@ final class SwarmReads {
 
     private SwarmReads() {}
 
-    /** Without its join tokens. */
+    /** Describes the cluster, without its join tokens. */
     static Fields cluster(ClusterState state) {
         var settings = state.settings();
         var trust = state.trust();
@@ -99,10 +99,10 @@ final class SwarmReads {
     }
 
     /**
-     * What {@code info} has under the name of the swarm.
+     * Builds the Swarm section of {@code info}.
      *
-     * @param state of a manager that knows it
-     * @param problem why a manager does not; empty for none
+     * @param state the cluster state, if this node is a manager and could read it
+     * @param problem why a manager could not read the state; empty if there is no problem
      */
     static Fields local(LocalNode node, Optional<ClusterState> state, String problem) {
         var fields = new Fields()

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the engine tells of itself, with our cluster in the place of its own swarm. */
+/** Handles ping and info. Returns the engine's response, with this cluster in place of the engine's own swarm. */
 final class SystemCalls implements SwarmEndpoints.Group {
     private final Cluster cluster;
     private final LocalEngine engine;
@@ -32,8 +32,8 @@ final class SystemCalls implements SwarmEndpoints.Group {
     }
 
     /**
-     * Clients look at its headers alone, and ask for nothing before it is answered: what the cluster knows can be had while the engine is
-     * away.
+     * Clients read only the headers, and send no other request until the ping succeeds. It is handled here so that the
+     * cluster stays accessible while the engine is down.
      */
     private ApiAnswer ping(ApiRequest request) throws InterruptedException {
         var node = cluster.self();
@@ -49,7 +49,7 @@ final class SystemCalls implements SwarmEndpoints.Group {
         return new ApiAnswer.Whole(200, Bodies.TYPE, info + "\n");
     }
 
-    /** While the engine is away, the cluster is there all the same, and may be changed. */
+    /** Falls back to a warning while the engine is down, because the cluster can still be read and changed. */
     private ObjectNode engineInfo() {
         try {
             return engine.info();

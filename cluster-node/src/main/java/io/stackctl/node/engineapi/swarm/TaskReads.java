@@ -16,9 +16,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Tasks as clients read them, those of services that are on their way out as well. */
+/** Lists and inspects tasks, including those of services that are being removed. */
 final class TaskReads {
-    /** Not documented, and asked for by everything that waits: tasks that need not be replaced for the present spec. */
+    /**
+     * An undocumented filter that clients use while waiting for convergence. Selects tasks that the current spec does
+     * not replace.
+     */
     private static final String UP_TO_DATE = "_up-to-date";
 
     private static final List<String> DESIRED =
@@ -40,7 +43,7 @@ final class TaskReads {
                 "task", id, () -> state.tasks().values(), task -> task.id().value(), task -> name(state, task));
     }
 
-    /** {@code web.1}; of a global service with the node in the number's place. */
+    /** Returns a name such as {@code web.1}. For a global service, the node ID replaces the slot number. */
     private static String name(ClusterState state, Task task) {
         var service = state.services().get(task.service()).map(Service::name).orElse("");
         return switch (task.slot()) {
@@ -74,7 +77,10 @@ final class TaskReads {
                 .toList();
     }
 
-    /** One that is being removed has tasks still, and whoever removed it waits for their end. */
+    /**
+     * Also finds a service that is being removed: it still has tasks, and the client that removed it waits for them to
+     * stop.
+     */
     private String service(String nameOrId) throws ApiException {
         return Found.one(
                         "service",
@@ -110,7 +116,7 @@ final class TaskReads {
                                 == service.filter(now -> isUpToDate(task, now)).isPresent());
     }
 
-    /** Tasks stay where another number of replicas is all that changed. Each spec of a job is another run. */
+    /** A change to the replica count alone does not replace tasks. Each spec version of a job is a new iteration. */
     private boolean isUpToDate(Task task, Service service) {
         if (service.version().equals(task.version())) {
             return true;

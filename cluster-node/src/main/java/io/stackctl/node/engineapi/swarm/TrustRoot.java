@@ -9,7 +9,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 
-/** What the certificates of the cluster lead to. {@code docker node ls} compares it with what each node's does. */
+/** Describes the cluster's root certificate. {@code docker node ls} compares it with each node's root certificate. */
 final class TrustRoot {
     private TrustRoot() {}
 
@@ -27,7 +27,7 @@ final class TrustRoot {
                             "CertIssuerPublicKey",
                             encoder.encodeToString(root.getPublicKey().getEncoded()));
         } catch (CertificateException unreadable) {
-            throw new IllegalStateException("the root of the cluster is no certificate", unreadable);
+            throw new IllegalStateException("the cluster's root certificate cannot be parsed", unreadable);
         }
     }
 }

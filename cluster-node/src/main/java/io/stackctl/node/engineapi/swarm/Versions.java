@@ -2,11 +2,15 @@ package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.node.engineapi.http.ApiPath;
 
-/** The version that an update is made from: another one by now is a refusal. */
+/** Checks the object version that an update is based on, and rejects the update if the object has changed since. */
 final class Versions {
     private Versions() {}
 
-    /** {@code kind}: of the object, for the sentence when there is none. */
+    /**
+     * Parses the version parameter.
+     *
+     * @param kind the object type, for the error message
+     */
     static long of(String kind, ApiPath path) throws ApiException {
         var text = path.parameter("version").orElse("");
         try {
@@ -23,7 +27,7 @@ final class Versions {
         }
     }
 
-    /** Tools look for these words and read the object again. */
+    /** Clients match this message and then read the object again. */
     static ApiException outOfSequence() {
         return new ApiException(500, "rpc error: code = Unknown desc = update out of sequence");
     }

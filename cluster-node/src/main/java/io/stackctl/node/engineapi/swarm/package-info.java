@@ -1,6 +1,6 @@
 /**
- * The swarm part of the Docker Engine API. Each class answers the requests for one kind of object; {@code SwarmEndpoints} says which
- * there are. Texts and statuses are Docker's, since scripts look for them.
+ * The swarm endpoints of the Docker Engine API. Each class handles one kind of object, and {@code SwarmEndpoints} lists
+ * them all. Messages and status codes match Docker's, because scripts depend on them.
  */
 @NullMarked
 package io.stackctl.node.engineapi.swarm;
