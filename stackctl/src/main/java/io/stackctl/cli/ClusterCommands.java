@@ -8,7 +8,7 @@ import io.stackctl.cli.swarm.RecoverClusterCommand;
 import io.stackctl.cli.swarm.RestoreClusterCommand;
 import java.util.List;
 
-/** The commands that keep a cluster from being lost, and bring it back. */
+/** The commands that back up, restore and recover a cluster. */
 final class ClusterCommands {
     static final List<Branch> ALL = List.of(
             leaf(BackupClusterCommand::new, "backup"),

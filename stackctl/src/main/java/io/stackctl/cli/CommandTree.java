@@ -13,26 +13,27 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * All commands by name. A run makes only those on its own path, because looking at a command's class costs more time
- * than many commands take; where no path can be told, as for help, it makes all of a level.
+ * Builds the picocli command tree. A run builds only the commands on its own path, because inspecting a command's class
+ * takes longer than many commands do. If the arguments name no command at some level, as with help, the whole level is
+ * built.
  */
 public final class CommandTree {
-    /** Options before the command's name that take the next word as their value. */
+    /** Global options that take the next argument as their value. */
     private static final Set<String> WITH_VALUE = Set.of("-H", "--host", "--context", "--color", "--certificate");
 
-    /** A command, or a group of commands. The first name is its own, others are aliases. */
+    /** A command or a group of commands. The first name is the primary name; the others are aliases. */
     record Branch(List<String> names, Function<CommandContext, Object> maker, List<Branch> children) {
         /** A command. */
         static Branch leaf(Function<CommandContext, Object> maker, String... names) {
             return new Branch(List.of(names), maker, List.of());
         }
 
-        /** A group of commands, which shows them when it is called by itself. */
+        /** A group of commands. Run without a subcommand, it prints its help. */
         static Branch group(String name, String description, List<Branch> children) {
             return new Branch(List.of(name), context -> Group.of(context, description), children);
         }
 
-        /** What runs the command; empty for one whose definition is more than its class. */
+        /** Instantiates the command; empty if it is defined by a {@code CommandSpec} rather than by its class alone. */
         Optional<Callable<?>> made(CommandContext context) {
             return maker.apply(context) instanceof Callable<?> command ? Optional.of(command) : Optional.empty();
         }
@@ -40,7 +41,7 @@ public final class CommandTree {
 
     private CommandTree() {}
 
-    /** The command that the first words of a line name. */
+    /** Returns the command named by the leading arguments. */
     static Optional<Branch> named(String... line) {
         Optional<Branch> found = Optional.empty();
         var level = Commands.ALL;
@@ -110,7 +111,7 @@ public final class CommandTree {
         return line;
     }
 
-    /** Docker's flags may have a value behind an equals sign: {@code --detach=false}. */
+    /** Lets a boolean flag take a value after an equals sign, as in Docker: {@code --detach=false}. */
     private static void takeDocker(CommandLine line, OptionSpec option) {
         if (option.type() == boolean.class && !option.usageHelp()) {
             line.getCommandSpec().remove(option);

@@ -32,7 +32,7 @@ import io.stackctl.cli.stack.StopCommand;
 import io.stackctl.cli.usage.TopCommand;
 import java.util.List;
 
-/** Every command, under each of its names. */
+/** Registers every command with its name and aliases. */
 public final class Commands {
     private static final Branch DEPLOY = leaf(DeployCommand::new, "deploy", "up");
     private static final Branch REMOVE = leaf(RemoveStacksCommand::new, "rm", "remove", "down");
@@ -74,9 +74,9 @@ public final class Commands {
             group("network", "Manage networks", NetworkCommands.ALL),
             group("node", "Manage nodes", NodeCommands.NODE),
             group("swarm", "Manage the swarm", NodeCommands.SWARM),
-            group("cluster", "Back the cluster up and bring it back", ClusterCommands.ALL),
+            group("cluster", "Back up, restore and recover the cluster", ClusterCommands.ALL),
             group("stack", "Manage stacks", List.of(DEPLOY, REMOVE, LIST_STACKS, TASKS, SERVICES, CONFIG)),
-            group("context", "Manage contexts: names for clusters", ContextCommands.ALL),
+            group("context", "Manage contexts (named cluster connections)", ContextCommands.ALL),
             leaf(InspectCommand::new, "inspect"),
             leaf(DialStdioCommand::new, "dial-stdio"),
             leaf(DoctorCommand::new, "doctor"),

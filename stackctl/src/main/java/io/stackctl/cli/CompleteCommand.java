@@ -9,19 +9,22 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl __complete}: what the scripts of {@code stackctl completion} ask. Prints a word, a tab and its meaning in each line. */
+/**
+ * {@code stackctl __complete}, called by the scripts that {@code stackctl completion} prints. Prints one candidate per
+ * line: the word, a tab and a description.
+ */
 @Command(
         hidden = true,
-        description = "Print what may come next in a command line",
+        description = "Print completion candidates for a command line",
         footerHeading = "%nExamples:%n",
-        footer = {"  stackctl __complete -- ps de", "", "The last word is the one that is being typed; it may be empty."
+        footer = {"  stackctl __complete -- ps de", "", "The last argument is the word being completed; it may be empty."
         })
 final class CompleteCommand implements Callable<Integer> {
     private static final String HELP = "help";
 
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "WORD", description = "The words behind \"stackctl\"")
+    @Parameters(arity = "1..*", paramLabel = "WORD", description = "Arguments typed after \"stackctl\"")
     private List<String> words = List.of();
 
     CompleteCommand(CommandContext context) {
@@ -31,10 +34,10 @@ final class CompleteCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var before = words.subList(0, words.size() - 1);
-        // Help takes the words of a command.
+        // The arguments of "help" are completed like a command name.
         var command = !before.isEmpty() && before.getFirst().equals(HELP) ? before.subList(1, before.size()) : before;
         var line = Stackctl.line(context, command.toArray(String[]::new));
-        // The line may say which cluster is meant; its parser tells the context.
+        // The line may select a cluster; parsing it stores that choice in the context.
         for (var candidate : Completion.of(line, command, words.getLast(), new ClusterNames(context)::of)) {
             context.printLine(candidate.word() + "\t" + candidate.meaning());
         }

@@ -12,18 +12,18 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl completion}. */
 @Command(
-        description = "Print what a shell needs to complete stackctl's command lines",
+        description = "Generate a shell completion script",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  stackctl completion fish | source         in ~/.config/fish/config.fish",
-            "  source <(stackctl completion bash)        in ~/.bashrc; zsh likewise, behind compinit",
+            "  stackctl completion fish | source     # in ~/.config/fish/config.fish",
+            "  source <(stackctl completion bash)    # in ~/.bashrc",
             "",
-            "Packages install it for all three. Names of stacks, services and nodes come from the cluster."
+            "For zsh, source the script after compinit. The packages install completion for all three " + "shells. Stack, service and node names are completed from the cluster."
         })
 final class CompletionCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "bash|zsh|fish", description = "The shell")
+    @Parameters(paramLabel = "bash|zsh|fish", description = "Shell to generate the script for")
     private Shell shell = Shell.BASH;
 
     enum Shell {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The commands that secrets and configs have alike; only their texts differ. */
+/** The subcommands shared by secrets and configs, which differ only in their help texts. */
 final class ContentCommands {
     private ContentCommands() {}
 
@@ -22,7 +22,7 @@ final class ContentCommands {
                         List.of("create"),
                         kind,
                         CreateContentCommand::new,
-                        "Create a " + word + " from a file or stdin; prints its ID",
+                        "Create a " + word + " from a file or stdin and print its ID",
                         "  stackctl " + word + " create --label tier=front site.conf ./site.conf",
                         "  printf %s \"$PASSWORD\" | stackctl " + word + " create db_password -"),
                 branch(
@@ -36,8 +36,7 @@ final class ContentCommands {
                         List.of("inspect"),
                         kind,
                         InspectContentCommand::new,
-                        "Display detailed information on one or more " + word + "s"
-                                + (kind == ContentKind.SECRET ? "; never their content" : ""),
+                        "Display detailed information on one or more " + word + "s" + (kind == ContentKind.SECRET ? " (the secret value is never shown)" : ""),
                         "  stackctl " + word + " inspect db_password",
                         "  stackctl " + word + " inspect --format '{{.Spec.Name}}' db_password"),
                 branch(
@@ -67,7 +66,7 @@ final class ContentCommands {
                 List.of());
     }
 
-    /** The library reads a footer as a format. */
+    /** picocli treats a footer as a format string. */
     private static String[] escaped(String... lines) {
         return List.of(lines).stream().map(line -> line.replace("%", "%%")).toArray(String[]::new);
     }

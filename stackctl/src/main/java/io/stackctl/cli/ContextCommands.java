@@ -12,7 +12,7 @@ import io.stackctl.cli.context.UpdateContextCommand;
 import io.stackctl.cli.context.UseContextCommand;
 import java.util.List;
 
-/** The commands for the names that a user has for clusters. */
+/** The commands that manage contexts (named cluster connections). */
 final class ContextCommands {
     static final List<Branch> ALL = List.of(
             leaf(CreateContextCommand::new, "create"),

@@ -14,7 +14,7 @@ import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
-/** How values of flags are read: as docker's flags read them. */
+/** Parses flag values the way Docker's CLI does. */
 final class Converters {
     private Converters() {}
 
@@ -49,13 +49,13 @@ final class Converters {
         return GoDurations.parse(text)
                 .filter(duration -> !duration.isNegative())
                 .orElseThrow(() -> new TypeConversionException(
-                        "time: invalid duration \"" + text + "\", expected one such as 90s or 10m"));
+                        "time: invalid duration \"" + text + "\", expected a value such as 90s or 10m"));
     }
 
     private static CanarySize canary(String text) {
         return CanarySize.parse(text)
                 .orElseThrow(() -> new TypeConversionException(
-                        "a number of tasks, such as 1, or a part of them, such as 10%, not \"" + text + "\""));
+                        "expected a number of tasks, such as 1, or a percentage, such as 10%, not \"" + text + "\""));
     }
 
     private static <T extends Enum<T>> T choice(Class<T> type, String text) {

@@ -20,21 +20,21 @@ import picocli.CommandLine.Option;
 
 /** {@code stackctl dashboard}. */
 @Command(
-        description = "Show the cluster as a page in your browser",
+        description = "Serve a web dashboard for the cluster",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl dashboard",
             "  stackctl --host ssh://root@m1 dashboard --port 8088",
             "",
-            "The page is served on this machine alone, until Ctrl-C. It does what it does over your connection and with your rights:",
-            "whoever has its address may do the same. Keep it to yourself."
+            "The dashboard listens on localhost only and runs until you press Ctrl-C.",
+            "It uses your connection and your permissions. Do not share its URL: anyone who has the URL " + "can act as you."
         })
 final class DashboardCommand implements Callable<Integer> {
     private static final int LAST_PORT = 65_535;
 
     private final CommandContext context;
 
-    @Option(names = "--port", paramLabel = "PORT", description = "Port of this machine (default: one that is free)")
+    @Option(names = "--port", paramLabel = "PORT", description = "Local port to listen on (default: any free port)")
     private int port;
 
     DashboardCommand(CommandContext context) {
@@ -44,15 +44,15 @@ final class DashboardCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (port < 0 || port > LAST_PORT) {
-            throw CommandException.error("--port takes a number from 1 to " + LAST_PORT);
+            throw CommandException.error("--port must be a number from 1 to " + LAST_PORT);
         }
         try (var client = context.connect()) {
-            // Whoever has no cluster learns it here, and not from an empty page.
+            // Fail here if there is no cluster, rather than serve an empty page.
             var _ = client.nodes();
             try (var server = DashboardServer.start(port, client, context.clock(), this::run)) {
                 context.printLine(server.address());
                 context.terminal().out().flush();
-                // Until a signal ends the process.
+                // Block until a signal stops the process.
                 new CountDownLatch(1).await();
             } catch (IOException taken) {
                 throw CommandException.error("cannot listen on port " + port + ": " + taken.getMessage());
@@ -61,7 +61,7 @@ final class DashboardCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** As if it had been typed after the same options. */
+    /** Runs a command with the same connection options as the dashboard. */
     private CommandLines.Result run(List<String> line) {
         var said = new ByteArrayOutputStream();
         var stream = new PrintStream(said, true, StandardCharsets.UTF_8);

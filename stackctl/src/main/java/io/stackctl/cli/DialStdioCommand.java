@@ -15,11 +15,11 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/** {@code stackctl dial-stdio}: the far end of {@code --host ssh://...}. */
+/** {@code stackctl dial-stdio}: the remote end of {@code --host ssh://...}. */
 @Command(
-        description = "Connect the daemon of this machine to the standard streams; --host ssh://... runs it over there",
+        description = "Proxy stdin and stdout to the local daemon (used by --host ssh://...)",
         footerHeading = "%nExamples:%n",
-        footer = {"  stackctl --host ssh://root@manager ls", "", "Runs: ssh -T -- root@manager stackctl dial-stdio"})
+        footer = {"  stackctl --host ssh://root@manager ls", "", "This example runs: ssh -T -- root@manager stackctl dial-stdio"})
 final class DialStdioCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -30,7 +30,7 @@ final class DialStdioCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (!(context.host() instanceof HostAddress.Unix(var socket))) {
-            throw CommandException.error("dial-stdio reaches the daemon of this machine alone, by its socket");
+            throw CommandException.error("dial-stdio can only connect to the local daemon through its Unix socket");
         }
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             var in = context.terminal().in();
@@ -44,13 +44,13 @@ final class DialStdioCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** The caller is done when it says no more: then the daemon's answers have nobody to go to. */
+    /** Closes the channel at the end of input, because the caller no longer reads the daemon's responses. */
     private static void up(InputStream in, SocketChannel channel) {
         try {
             copy(in, Channels.newOutputStream(channel));
             channel.close();
         } catch (IOException _) {
-            // The daemon is gone, which the other direction sees too.
+            // The daemon disconnected; the copy in the other direction detects that too.
         }
     }
 

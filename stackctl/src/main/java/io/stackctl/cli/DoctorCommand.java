@@ -40,13 +40,13 @@ import picocli.CommandLine.Mixin;
 
 /** {@code stackctl doctor}. */
 @Command(
-        description = "Check this machine, its daemon and the cluster, and say what helps",
+        description = "Check the host, the daemon and the cluster, and suggest fixes",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl doctor",
             "  stackctl doctor -o json",
             "",
-            "Ends with 1 when a check fails; warnings end with 0. Changes nothing. Run it as root on each machine."
+            "Exits with code 1 if a check fails, and with code 0 if there are only warnings. It changes " + "nothing. Run it as root on each node."
         })
 final class DoctorCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -74,11 +74,11 @@ final class DoctorCommand implements Callable<Integer> {
 
     private String remedy(ClusterException unreachable) throws CommandException {
         if (!(context.host() instanceof HostAddress.Unix)) {
-            return "run stackctl doctor on that machine";
+            return "run stackctl doctor on that host";
         }
         return String.valueOf(unreachable.getMessage()).contains("permission denied")
                 ? "run stackctl doctor as root"
-                : "start it: " + DaemonHint.ofThisMachine().command();
+                : "start the daemon: " + DaemonHint.ofThisMachine().command();
     }
 
     private List<Finding> look(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
@@ -90,7 +90,7 @@ final class DoctorCommand implements Callable<Integer> {
                         ? Finding.ok("daemon", "version " + daemon + ", process " + status.processId())
                         : Finding.warn(
                                 "daemon",
-                                "version " + daemon + ", and this tool is " + Build.THIS,
+                                "version " + daemon + ", but the CLI is version " + Build.THIS,
                                 "restart the daemon after an upgrade"));
         found.add(engine(status));
         if (context.host() instanceof HostAddress.Unix) {
@@ -121,22 +121,22 @@ final class DoctorCommand implements Callable<Integer> {
         return engine.problem().isEmpty()
                 ? Finding.ok("engine", "version " + engine.version() + " at " + engine.socket())
                 : Finding.fail(
-                        "engine", engine.problem(), "start the engine, or name its socket: stackd --docker-host");
+                        "engine", engine.problem(), "start Docker Engine, or specify its socket with stackd --docker-host");
     }
 
     private List<Finding> cluster(ClusterClient client, DaemonStatus status) throws InterruptedException {
         if (status.locked()) {
             return List.of(
-                    Finding.fail("cluster", "this manager is locked, and starts nothing", "stackctl swarm unlock"));
+                    Finding.fail("cluster", "this manager is locked and starts no tasks", "stackctl swarm unlock"));
         }
         if (!status.active() && !status.problem().isEmpty()) {
             return List.of(Finding.warn("cluster", status.problem(), "stackctl swarm leave, then swarm join"));
         }
         if (!status.active()) {
-            return List.of(Finding.warn("cluster", "this machine is in none", "stackctl swarm init, or swarm join"));
+            return List.of(Finding.warn("cluster", "this node is not part of a swarm", "stackctl swarm init, or swarm join"));
         }
         if (!status.manager()) {
-            return List.of(Finding.ok("cluster", "this machine is a worker; run doctor on a manager for the cluster"));
+            return List.of(Finding.ok("cluster", "this node is a worker; run stackctl doctor on a manager to check the cluster"));
         }
         try {
             var nodes = client.nodes();
@@ -164,11 +164,11 @@ final class DoctorCommand implements Callable<Integer> {
             return List.of(Finding.fail(
                     "managers",
                     String.valueOf(failure.getMessage()),
-                    "bring managers back; see cluster recover when they are lost"));
+                    "restart the managers that are down; if they are permanently lost, see stackctl cluster recover --help"));
         }
     }
 
-    /** Managers of an older version do not know how. */
+    /** Runs the connectivity check, which older managers do not support. */
     private static List<Finding> ways(ClusterClient client, Responses.Nodes nodes) throws InterruptedException {
         if (nodes.nodes().size() < 2) {
             return List.of();
@@ -178,7 +178,7 @@ final class DoctorCommand implements Callable<Integer> {
         } catch (ClusterException failure) {
             return List.of(Finding.warn(
                     "packets between containers",
-                    "the managers did not try them out: " + failure.getMessage(),
+                    "the managers could not run the connectivity check: " + failure.getMessage(),
                     "upgrade the managers, or run stackctl doctor again"));
         }
     }
@@ -194,7 +194,7 @@ final class DoctorCommand implements Callable<Integer> {
         } catch (ClusterException failure) {
             return List.of(Finding.warn(
                     HostChecks.CHECK,
-                    "the managers did not ask the nodes: " + failure.getMessage(),
+                    "the managers could not query the nodes: " + failure.getMessage(),
                     "upgrade the managers, or run stackctl doctor again"));
         }
     }

@@ -6,14 +6,14 @@ import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.listing.FilterException;
 import io.stackctl.template.TemplateException;
 
-/** The one place where what a command throws becomes a text on stderr and the process's exit code. */
+/** Converts an exception thrown by a command into a message for stderr and an exit code. */
 final class ErrorReport {
     private ErrorReport() {}
 
-    /** What the user reads, and what the process ends with. */
+    /** The message and the exit code. */
     record Report(String text, ExitCode code) {}
 
-    /** Our own bugs are not caught here: they go on with their stack trace. */
+    /** Rethrows unexpected exceptions, so that bugs show their stack trace. */
     static Report of(Exception failure) {
         return switch (failure) {
             case CommandException command -> new Report(text(command), command.code());

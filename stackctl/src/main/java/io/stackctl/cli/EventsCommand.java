@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 
 /** {@code stackctl events}. */
 @Command(
-        description = "Show what happened to stacks, services, tasks and nodes, with who and why",
+        description = "Show stack, service, task and node events, including who or what caused them",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl events",
@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
             "  stackctl events --since 10m --filter type=task --filter event=failed",
             "  stackctl events -f --format json",
             "",
-            "The managers remember the last hour. With -f and without --since, only what happens from now on is shown."
+            "Managers keep events for one hour. With -f and without --since, only new events are shown."
         })
 final class EventsCommand implements Callable<Integer> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
@@ -53,25 +53,25 @@ final class EventsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on with what happens")
+            description = "Stream new events as they occur")
     private boolean follow;
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Show events since a timestamp (2013-01-02T13:23:37Z) or a duration (42m)")
+            description = "Show events since a timestamp (e.g. 2013-01-02T13:23:37Z) or a relative time (e.g. 42m)")
     private String since = "";
 
-    @Option(names = "--until", paramLabel = "TIME", description = "Show events before a timestamp or a duration")
+    @Option(names = "--until", paramLabel = "TIME", description = "Show events before a timestamp (e.g. 2013-01-02T13:23:37Z) or a relative time (e.g. 42m)")
     private String until = "";
 
     @Option(
             names = "--filter",
             paramLabel = "KEY=VALUE",
-            description = "Only those with this type, event, stack, service, node or name; one key twice means either")
+            description = "Filter by type, event, stack, service, node or name; repeat a key to match any of its values")
     private List<String> filters = List.of();
 
-    @Option(names = "--format", paramLabel = "FORMAT", description = "Format each event as json, or by a Go template")
+    @Option(names = "--format", paramLabel = "FORMAT", description = "Format each event as json or with a Go template")
     private String format = "";
 
     EventsCommand(CommandContext context) {
@@ -93,7 +93,7 @@ final class EventsCommand implements Callable<Integer> {
                     continue;
                 }
                 context.terminal().out().println(line(event.get(), template));
-                // Somebody may be reading along.
+                // checkError() flushes the line and detects a closed pipe.
                 if (follow && context.terminal().out().checkError()) {
                     break;
                 }
@@ -105,7 +105,7 @@ final class EventsCommand implements Callable<Integer> {
     private void warn(long missed) {
         context.terminal()
                 .err()
-                .println("warning: " + missed + " events are missing: they were forgotten before they were read");
+                .println("warning: " + missed + " events were missed: the manager discarded them before they were read");
     }
 
     private Map<String, List<String>> wanted() throws CommandException {
@@ -113,8 +113,7 @@ final class EventsCommand implements Callable<Integer> {
         for (var filter : filters) {
             var parts = filter.split("=", 2);
             if (parts.length < 2 || !FILTERS.containsKey(parts[0])) {
-                throw CommandException.error("invalid filter '" + filter + "': it is KEY=VALUE, with one of the keys "
-                        + String.join(", ", FILTERS.keySet()));
+                throw CommandException.error("invalid filter '" + filter + "': expected KEY=VALUE, where KEY is one of " + String.join(", ", FILTERS.keySet()));
             }
             wanted.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
         }

@@ -6,7 +6,7 @@ import io.stackctl.cli.command.Help;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** A word that only holds other commands together; alone it shows its help. */
+/** A command that only groups subcommands. Run by itself, it prints its help. */
 final class Group implements Callable<Integer> {
     private final CommandContext context;
     private final CommandSpec spec;

@@ -12,13 +12,13 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl help}. */
 @Command(
-        description = "Show the help of a command",
+        description = "Show help for a command",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl help deploy", "  stackctl help secret create"})
 final class HelpCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "Words of the command")
+    @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "Command name, followed by any subcommand names")
     private List<String> words = new ArrayList<>();
 
     HelpCommand(CommandContext context) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 
 /** {@code stackctl info}. */
 @Command(
-        description = "Display what the daemon of this machine is and does",
+        description = "Display information about the daemon, Docker Engine and the swarm",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl info", "  stackctl info --format '{{.Swarm.LocalNodeState}}'"})
 final class InfoCommand implements Callable<Integer> {
@@ -29,7 +29,7 @@ final class InfoCommand implements Callable<Integer> {
     @Mixin
     private final FormatOptions format = new FormatOptions();
 
-    @Option(names = "-f", paramLabel = "FORMAT", description = "The same as --format")
+    @Option(names = "-f", paramLabel = "FORMAT", description = "Shorthand for --format")
     private String shortFormat = "";
 
     InfoCommand(CommandContext context) {

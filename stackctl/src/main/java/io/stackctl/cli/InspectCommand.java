@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl inspect}: of any kind that the swarm has. For tasks there is no other way. */
+/** {@code stackctl inspect}: inspects any type of swarm object. It is the only command that inspects tasks. */
 @Command(
         description = "Display detailed information on services, tasks, nodes, secrets, configs and networks",
         footerHeading = "%nExamples:%n",
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl inspect --format '{{.Status.ContainerStatus.ContainerID}}' $(stackctl service ps -q web)"
         })
 final class InspectCommand implements Callable<Integer> {
-    /** In the order in which a name is looked for. */
+    /** Listed in the order in which a name is looked up. */
     enum Type {
         SERVICE,
         TASK,
@@ -46,13 +46,13 @@ final class InspectCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "NAME|ID", description = "Names or IDs; of a task its ID")
+    @Parameters(arity = "1..*", paramLabel = "NAME|ID", description = "Object names or IDs (tasks by ID only)")
     private List<String> names = new ArrayList<>();
 
     @Option(
             names = "--type",
             paramLabel = "TYPE",
-            description = "Look among these only: service, task, node, secret, config or network")
+            description = "Only inspect objects of this type: service, task, node, secret, config or network")
     private Optional<Type> type = Optional.empty();
 
     @Mixin
@@ -75,8 +75,7 @@ final class InspectCommand implements Callable<Integer> {
         context.print(options.print(found, object -> object, Yaml::write));
         if (!missing.isEmpty()) {
             context.terminal().flush();
-            throw CommandException.error(String.join("\n", missing)
-                    + "\ncontainers, images and volumes are the engine's: docker inspect shows them");
+            throw CommandException.error(String.join("\n", missing) + "\nuse docker inspect for containers, images and volumes, which belong to Docker Engine");
         }
         return ExitCode.SUCCESS.number();
     }
@@ -122,7 +121,7 @@ final class InspectCommand implements Callable<Integer> {
                 .map(content -> ContentDetails.of(kind, content));
     }
 
-    /** By its id, or a beginning that no other has. */
+    /** Finds a task by its ID or a unique ID prefix. */
     private static Optional<Value.Struct> task(ClusterClient client, String id)
             throws CommandException, ClusterException, InterruptedException {
         var answer = client.tasks(Optional.empty(), List.of());
@@ -141,7 +140,7 @@ final class InspectCommand implements Callable<Integer> {
         return found.stream().findFirst();
     }
 
-    /** A daemon of an earlier version does not tell of them. */
+    /** Returns an empty list if the daemon is too old to list networks. */
     private static List<NetworkState> networks(ClusterClient client) throws ClusterException, InterruptedException {
         try {
             return client.networks().list();

@@ -12,13 +12,13 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** A page for {@code man}, in the language of man(7), of what {@code --help} shows. */
+/** Renders a command's help as a man(7) page. */
 final class ManPage {
     private final StringBuilder text = new StringBuilder();
 
     private ManPage() {}
 
-    /** {@code stackctl-node-ls}. */
+    /** Returns the page name, such as {@code stackctl-node-ls}. */
     static String name(List<String> command) {
         return Stream.concat(Stream.of("stackctl"), command.stream()).collect(Collectors.joining("-"));
     }
@@ -31,7 +31,7 @@ final class ManPage {
 
     private void write(List<String> command, CommandLine line) {
         var spec = line.getCommandSpec();
-        // No date: the same commit has the same page.
+        // The date is omitted to keep builds reproducible.
         text.append(".TH ").append(name(command).toUpperCase(Locale.ROOT)).append(" 1 \"\" stackctl\n");
         section("NAME");
         text.append(name(command))
@@ -104,7 +104,7 @@ final class ManPage {
         return escaped(HelpText.oneLine(description));
     }
 
-    /** A hyphen is one to be typed, and no line is a command to the formatter. */
+    /** Escapes hyphens so that they render as ASCII, and lines that roff would treat as requests. */
     private static String escaped(String text) {
         return text.replace("\\", "\\e")
                 .replace("-", "\\-")

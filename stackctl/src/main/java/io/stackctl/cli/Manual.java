@@ -12,13 +12,13 @@ import java.util.Objects;
 import picocli.CommandLine;
 
 /**
- * Writes down what packages tell of the commands, all of it made of their definitions: the texts of {@code --help} and
- * {@code --version}, which the launcher shows without Java, and pages for {@code man}. For {@code packaging/tree.sh}.
+ * Generates the packaged documentation from the command definitions: the man pages, and the {@code --help} and {@code
+ * --version} texts that the launcher prints without starting Java. Run by {@code packaging/tree.sh}.
  */
 final class Manual {
     private Manual() {}
 
-    /** Arguments: the folder of the help, and that of the pages. */
+    /** Takes two arguments: the directory for help texts and the directory for man pages. */
     public static void main(String[] arguments) throws IOException {
         var help = Path.of(arguments[0]);
         var pages = Files.createDirectories(Path.of(arguments[1]));
@@ -36,7 +36,7 @@ final class Manual {
         }
     }
 
-    /** Each by the words of its first name. */
+    /** Returns the path of every command, using primary names. The root has the empty path. */
     static List<List<String>> commands() {
         var all = new ArrayList<List<String>>();
         all.add(List.of());

@@ -11,7 +11,7 @@ import io.stackctl.cli.network.PruneNetworksCommand;
 import io.stackctl.cli.network.RemoveNetworksCommand;
 import java.util.List;
 
-/** The commands for networks. */
+/** The {@code network} subcommands. */
 final class NetworkCommands {
     static final List<Branch> ALL = List.of(
             leaf(context -> new AttachContainerCommand(context, AttachContainerCommand.Way.IN), "connect"),

@@ -4,8 +4,9 @@ import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Java's own parts would log has no place in the output of a command. Java looks for finders of loggers when the first class wants a logger,
- * until it has seen two: that the first two jars name this one spares it a search through all others.
+ * Discards JDK log messages, which do not belong in a command's output. When a logger is first requested, the JDK scans
+ * the class path until it has found two logger finders. The first two jars both declare this class, which avoids
+ * scanning the rest.
  */
 public final class NoLogger extends System.LoggerFinder implements System.Logger {
     @Override
@@ -25,7 +26,7 @@ public final class NoLogger extends System.LoggerFinder implements System.Logger
 
     @Override
     public void log(Level level, @Nullable ResourceBundle texts, @Nullable String message, @Nullable Throwable thrown) {
-        // Nobody reads it.
+        // Discarded.
     }
 
     @Override
@@ -34,6 +35,6 @@ public final class NoLogger extends System.LoggerFinder implements System.Logger
             @Nullable ResourceBundle texts,
             @Nullable String format,
             @Nullable Object @Nullable ... parameters) {
-        // Nobody reads it.
+        // Discarded.
     }
 }

@@ -23,7 +23,7 @@ import io.stackctl.cli.swarm.UnlockKeyCommand;
 import io.stackctl.cli.swarm.UpdateClusterCommand;
 import java.util.List;
 
-/** The commands for nodes, and for the swarm that they make. */
+/** The {@code node} and {@code swarm} subcommands. */
 final class NodeCommands {
     static final List<Branch> NODE = List.of(
             leaf(ChangeRoleCommand::demote, "demote"),
@@ -38,7 +38,7 @@ final class NodeCommands {
             leaf(RootCertificateCommand::new, "ca"),
             group(
                     "client",
-                    "Manage certificates with which tools reach the swarm by tcp://",
+                    "Manage client certificates for connecting to the swarm over tcp://",
                     List.of(
                             leaf(CreateClientCommand::new, "create"),
                             leaf(ListClientsCommand::new, "ls", "list"),

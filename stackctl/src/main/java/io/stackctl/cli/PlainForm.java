@@ -9,19 +9,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@link PlainForms} wrote down of one command. A run reads the form of its own command and knows of no other, for there are a hundred.
+ * One command's entry in the file written by {@link PlainForms}. A run loads only the entry for its own command, out of
+ * about a hundred.
  *
- * @param count how many words of the line name the command
- * @param type its class, which is made of the context alone; empty when {@link Commands} has to make it
- * @param parts its options and arguments
+ * @param count the number of leading arguments that name the command
+ * @param type the command's class, if its constructor takes only the context; empty if {@link Commands} must create it
+ * @param parts the command's options and positional parameters
  */
 record PlainForm(int count, Optional<String> type, List<Part> parts) {
     /**
-     * What a command takes.
+     * An option or a positional parameter.
      *
-     * @param kind one of those of {@link PlainForms}
-     * @param names of an option
-     * @param path the field or method that takes the value
+     * @param kind one of the kinds defined in {@link PlainForms}
+     * @param names the option's names
+     * @param path the field or method that receives the value
      */
     record Part(String kind, List<String> names, String path) {
         /** Whether it takes more than one value. */
@@ -40,14 +41,14 @@ record PlainForm(int count, Optional<String> type, List<Part> parts) {
         }
     }
 
-    /** The form of the command that a line names; empty when there is none, or when the parser has to read the command. */
+    /** Returns the entry for the command that the line names; empty if there is none or the command needs picocli. */
     static Optional<PlainForm> of(Path forms, String... line) {
         if (line.length == 0) {
             return Optional.empty();
         }
         try (var lines = Files.newBufferedReader(forms)) {
             for (var next = lines.readLine(); next != null; next = lines.readLine()) {
-                // Most lines are of other commands, and are passed over by a look.
+                // A cheap check skips most lines, which belong to other commands.
                 int count = next.startsWith("\t") || !next.contains(line[0]) ? 0 : named(next, line);
                 if (count > 0) {
                     return read(count, lines);
@@ -55,12 +56,12 @@ record PlainForm(int count, Optional<String> type, List<Part> parts) {
             }
             return Optional.empty();
         } catch (IOException gone) {
-            // A newer package is being installed.
+            // The file can be missing during a package upgrade.
             return Optional.empty();
         }
     }
 
-    /** How many words of the line are one of these names; none when it begins with something else. */
+    /** Returns how many leading arguments match one of the names, or 0 if no name matches. */
     private static int named(String names, String... line) {
         for (var name : names.split("\t", -1)) {
             var words = name.split(" ", -1);

@@ -23,11 +23,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Writes down the plain part of each command's options and arguments, made of its definition, so that {@link PlainLine} reads most command
- * lines without looking at the definition, which costs more time than the command. For {@code packaging/train}.
+ * Writes an index of each command's simple options and parameters. With it, {@link PlainLine} parses most command lines
+ * without building the picocli model, which takes longer than the command itself. Run by {@code packaging/train}.
  *
- * <p>Each command begins with a line of its names. Those below it, with a tab in front, are its parts: the kind, its names or {@code -}, and
- * the field that takes the value, or the method that does, with {@link #METHOD} behind its name.
+ * <p>Each command starts with a line that lists its names. Each following tab-indented line describes an option or
+ * parameter: its kind, its names or {@code -}, and the field or method that receives the value. Method names end with
+ * {@link #METHOD}.
  */
 final class PlainForms {
     static final String FLAG = "flag";
@@ -40,17 +41,17 @@ final class PlainForms {
     /** The class of the command. */
     static final String TYPE = "type";
 
-    /** In the place of all parts: the parser reads this command. */
+    /** Replaces all other lines of a command that picocli must parse. */
     static final String PARSER = "parser";
 
-    /** Stands before fields of the options that every command takes. */
+    /** The path prefix for fields of the global options. */
     static final String GLOBALS = "globals";
 
     static final String METHOD = "()";
 
     private PlainForms() {}
 
-    /** Argument: the file. */
+    /** Takes one argument: the output file. */
     public static void main(String[] arguments) throws IOException {
         var lines = new ArrayList<String>();
         for (var words : commands()) {
@@ -61,7 +62,9 @@ final class PlainForms {
         Files.write(Path.of(arguments[0]), lines);
     }
 
-    /** Groups last, and of those the ones in others first: who reads the file takes the first name that a line begins with. */
+    /**
+     * Sorts groups last, with nested groups before their parents, because the reader uses the first name that matches.
+     */
     private static List<List<String>> commands() {
         return Manual.commands().stream()
                 .filter(words -> !words.isEmpty())
@@ -100,7 +103,7 @@ final class PlainForms {
         return lines;
     }
 
-    /** Empty for a command that needs the whole parser. */
+    /** Empty for a command that needs picocli. */
     private static Optional<List<String>> parts(CommandContext context, CommandSpec command) {
         var object = command.userObject();
         boolean more = command.args().stream()
@@ -151,10 +154,10 @@ final class PlainForms {
         var field = (Field) part.userObject();
         return path(command, field)
                 .or(() -> path(context.globals(), field).map(path -> GLOBALS + "." + path))
-                .orElseThrow(() -> new IllegalStateException("nobody has the field " + field));
+                .orElseThrow(() -> new IllegalStateException("no command or mixin declares the field " + field));
     }
 
-    /** The names of the fields that lead to it, through mixins. */
+    /** Returns the dotted path to the field, through mixins. */
     private static Optional<String> path(Object owner, Field sought) {
         for (var field : fields(owner.getClass())) {
             if (field.equals(sought)) {
@@ -170,7 +173,9 @@ final class PlainForms {
         return Optional.empty();
     }
 
-    /** For the value of a field Java makes a class first. So a method of its name that returns it is taken in its place. */
+    /**
+     * Prefers an accessor with the field's name, because reading a field reflectively makes the JDK generate a class.
+     */
     private static String name(Object owner, Field field) {
         boolean returned = Arrays.stream(owner.getClass().getDeclaredMethods())
                 .anyMatch(method -> method.getName().equals(field.getName())
@@ -187,7 +192,7 @@ final class PlainForms {
                 .toList();
     }
 
-    /** Whether the parser does nothing with it that {@link PlainLine} does not. */
+    /** Whether {@link PlainLine} supports all picocli annotations on the field. */
     private static boolean plain(Field field) {
         return Arrays.stream(field.getAnnotations())
                 .filter(annotation -> annotation.annotationType().getName().startsWith("picocli."))

@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Reads command lines that have nothing but known options, each spelled out, and the right number of arguments. All others, and every mistake, are
- * the parser's: it says the same of a plain line, and takes longer.
+ * A fast parser for command lines that contain only known, unclustered options and a valid number of arguments. All
+ * other lines, including invalid ones, fall back to picocli, which gives the same result for a simple line but is
+ * slower.
  */
 final class PlainLine {
-    /** The file that {@link PlainForms} wrote of this program. */
+    /** The system property that names the file written by {@link PlainForms} for this build. */
     static final String PROPERTY = "stackctl.forms";
 
     private final Object command;
@@ -28,7 +29,7 @@ final class PlainLine {
         this.parts = parts;
     }
 
-    /** The command, with what the line gives it; empty when the parser has to read it. */
+    /** Returns the command with its options and arguments set; empty if picocli must parse the line. */
     static Optional<Callable<?>> command(CommandContext context, Path forms, String... line) {
         var form = PlainForm.of(forms, line);
         if (form.isEmpty()) {
@@ -48,11 +49,11 @@ final class PlainLine {
             maker.setAccessible(true);
             return (Callable<?>) maker.newInstance(context);
         } catch (ReflectiveOperationException otherProgram) {
-            throw new IllegalStateException("the forms are of another build of this program", otherProgram);
+            throw new IllegalStateException("the command index belongs to a different build of stackctl", otherProgram);
         }
     }
 
-    /** Puts everything in its place, or leaves all as it is and returns false. */
+    /** Assigns all values, or changes nothing and returns false. */
     private boolean read(List<String> line) {
         List<Given> given = new ArrayList<>();
         List<String> arguments = new ArrayList<>();
@@ -68,7 +69,7 @@ final class PlainLine {
                 return false;
             }
             if (option.get().kind().equals(PlainForms.FLAG)) {
-                // It may have a value, which the parser reads.
+                // Leave boolean flags with an explicit value to picocli.
                 if (equals >= 0 || (at + 1 < line.size() && isValue(line.get(at + 1)))) {
                     return false;
                 }
@@ -89,7 +90,7 @@ final class PlainLine {
         return true;
     }
 
-    /** A part of the command with what the line has for it. */
+    /** An option or parameter with its value from the command line. */
     private record Given(Part part, String value) {}
 
     private static boolean isValue(String word) {
@@ -105,7 +106,7 @@ final class PlainLine {
         return Optional.empty();
     }
 
-    /** False when they are too many or too few. */
+    /** Returns false if there are too many or too few arguments. */
     private boolean take(List<String> arguments, List<Given> given) {
         int taken = 0;
         for (var part : parts) {
@@ -151,7 +152,7 @@ final class PlainLine {
         return name.endsWith(PlainForms.METHOD);
     }
 
-    @SuppressWarnings("unchecked") // Of that kind are lists of texts.
+    @SuppressWarnings("unchecked") // List parts are always lists of strings.
     private static void tell(Object owner, String method, Given given) {
         if (given.part().isList()) {
             ((List<String>) call(owner, method)).add(given.value());
@@ -160,7 +161,7 @@ final class PlainLine {
         }
     }
 
-    @SuppressWarnings("unchecked") // Of that kind are lists of texts.
+    @SuppressWarnings("unchecked") // List parts are always lists of strings.
     private static void set(Object owner, Field field, Given given) {
         try {
             if (given.part().isList()) {
@@ -189,7 +190,7 @@ final class PlainLine {
             method.setAccessible(true);
             return method.invoke(owner, (Object[]) values);
         } catch (ReflectiveOperationException otherProgram) {
-            throw new IllegalStateException("the forms are of another build of this program", otherProgram);
+            throw new IllegalStateException("the command index belongs to a different build of stackctl", otherProgram);
         }
     }
 
@@ -208,7 +209,7 @@ final class PlainLine {
             field.setAccessible(true);
             return field;
         } catch (NoSuchFieldException otherProgram) {
-            throw new IllegalStateException("the forms are of another build of this program", otherProgram);
+            throw new IllegalStateException("the command index belongs to a different build of stackctl", otherProgram);
         }
     }
 }

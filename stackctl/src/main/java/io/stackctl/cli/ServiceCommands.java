@@ -18,7 +18,7 @@ import io.stackctl.cli.stack.StartCommand;
 import io.stackctl.cli.stack.StopCommand;
 import java.util.List;
 
-/** The commands for single services. */
+/** The {@code service} subcommands. */
 final class ServiceCommands {
     static final List<Branch> ALL = List.of(
             leaf(CreateServiceCommand::new, "create"),

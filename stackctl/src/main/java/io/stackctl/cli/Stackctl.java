@@ -20,7 +20,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The root of all commands, and the start of the process. */
+/** The root command and the entry point of the CLI. */
 @Command(
         name = "stackctl",
         description = "Deploys compose stacks to a cluster of Docker Engines.",
@@ -37,7 +37,7 @@ final class Stackctl implements Callable<Integer> {
     private static final String LONG_VERSION = "--version";
     static final List<String> VERSION_FLAGS = List.of(SHORT_VERSION, LONG_VERSION);
 
-    /** Options of the JVM that the launcher adds; some of them do their work at its end. */
+    /** Extra JVM options added by the launcher. Some of them take effect only during an orderly JVM shutdown. */
     private static final String JAVA_OPTIONS = "STACKCTL_JAVA_OPTIONS";
 
     private final CommandContext context;
@@ -63,8 +63,8 @@ final class Stackctl implements Callable<Integer> {
     }
 
     /**
-     * Everything is closed, and Java's orderly end takes a while. It is left to go on where it has begun, by a signal: what
-     * commands do then has to be done whole. Returns in that case.
+     * Halts the JVM, because everything is closed and an orderly shutdown is slow. Returns instead if a signal has
+     * already started a shutdown, so that the commands' shutdown hooks can finish.
      */
     private static void endAtOnce(int code) {
         var probe = new Thread();
@@ -76,7 +76,7 @@ final class Stackctl implements Callable<Integer> {
         Runtime.getRuntime().halt(code);
     }
 
-    /** Runs one command line; what it throws is told in one place. */
+    /** Runs one command line, reports any failure, and returns the exit code. */
     static int run(CommandContext original, String... arguments) {
         var context = TemplateOutput.adjust(original, List.of(arguments));
         var forms = System.getProperty(PlainLine.PROPERTY);
@@ -101,7 +101,7 @@ final class Stackctl implements Callable<Integer> {
         return line.execute(arguments);
     }
 
-    /** Returns the exit code. */
+    /** Prints the failure and returns the exit code. */
     private static int tell(CommandContext context, Exception failure) {
         var report = ErrorReport.of(failure);
         if (failure instanceof CommandException command && command.coloured()) {
@@ -117,8 +117,8 @@ final class Stackctl implements Callable<Integer> {
     }
 
     /**
-     * What reads a command line. An argument stays as it was typed: {@code @name} is no file of further arguments, and
-     * what follows an option that takes a value is its value, even {@code --args "-d /data"}.
+     * Creates the parser. Arguments are taken literally: {@code @name} is not an argument file, and the argument after
+     * an option that takes a value is always that value, even in {@code --args "-d /data"}.
      */
     static CommandLine line(CommandContext context, String... arguments) {
         var line = CommandTree.build(context, arguments);
@@ -130,7 +130,7 @@ final class Stackctl implements Callable<Integer> {
         return line;
     }
 
-    /** The answer to {@code --version}. */
+    /** Returns the output of {@code --version}. */
     static String version() {
         return "stackctl version " + Build.THIS.version() + "\n";
     }

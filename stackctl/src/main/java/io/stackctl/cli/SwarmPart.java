@@ -8,10 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /*
- * Docker counts raft's times in ticks, and so do we: ours are shorter. Revision is ours alone. What docker has and we have
- * not, such as a port for the data of networks, is left out.
+ * Raft timing is shown in ticks, as in Docker, but our ticks are shorter. Revision has no Docker equivalent. Docker
+ * fields that do not apply, such as the data path port, are omitted.
  */
-/** The part of {@code info} on the swarm, under the names that docker gives it. */
+/** Renders the Swarm section of {@code info}, using Docker's field names. */
 final class SwarmPart {
     private SwarmPart() {}
 
@@ -80,7 +80,7 @@ final class SwarmPart {
         return status.locked() ? "locked" : status.active() ? "active" : "inactive";
     }
 
-    /** Of HOST:PORT, as docker shows it: an IPv6 address without its brackets. */
+    /** Returns the host of HOST:PORT as Docker shows it, without brackets around an IPv6 address. */
     private static String host(String address) {
         int colon = address.lastIndexOf(':');
         String host = colon < 0 ? address : address.substring(0, colon);

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Several commands in one process, so that one cache of loaded classes serves them all: java trains a cache on a single
- * run. For {@code packaging/train}, which names the file in the system property {@value #PROPERTY}.
+ * Runs several commands in one process so that one AOT cache covers them all; the JVM trains a cache on a single run.
+ * Used by {@code packaging/train}, which names the command file in the system property {@value #PROPERTY}.
  */
 final class TrainingRun {
     static final String PROPERTY = "stackctl.training";
@@ -16,9 +16,9 @@ final class TrainingRun {
     private TrainingRun() {}
 
     /**
-     * Runs each line of the file as a command; words are separated by spaces.
+     * Runs each line of the file as a command. Arguments are separated by spaces.
      *
-     * @return the exit code of the first that failed, or 0
+     * @return the exit code of the first command that failed, or 0
      */
     static int of(CommandContext context, Path lines) throws IOException {
         int worst = ExitCode.SUCCESS.number();

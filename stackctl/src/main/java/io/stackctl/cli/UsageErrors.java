@@ -12,7 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Tells a wrong command line the way docker does: what is wrong, the usage, where to read on. */
+/** Formats usage errors as Docker does: the error, the usage line, and a pointer to {@code --help}. */
 final class UsageErrors {
     private UsageErrors() {}
 
@@ -58,7 +58,7 @@ final class UsageErrors {
     }
 
     private static String missing(MissingParameterException error) {
-        // A flag that is not known is told first, as docker does.
+        // Report an unknown flag first, as Docker does.
         var unknown = error.getCommandLine().getUnmatchedArguments().stream()
                 .filter(word -> word.startsWith("-") && word.length() > 1)
                 .findFirst();
@@ -71,7 +71,7 @@ final class UsageErrors {
                 : arguments(error.getCommandLine().getCommandSpec());
     }
 
-    /** How many arguments the command takes. */
+    /** Describes how many arguments the command takes. */
     private static String arguments(CommandSpec spec) {
         int least = 0;
         int most = 0;

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code stackctl version}: of this tool, and of the daemon where one answers. */
+/** {@code stackctl version}: shows the CLI's version, and the daemon's if it is reachable. */
 @Command(
-        description = "Show the versions of this tool and of the daemon, their commits, and the formats that they read",
+        description = "Show the version, commit and supported state formats of the CLI and the daemon",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl version",
@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 final class VersionCommand implements Callable<Integer> {
     private static final String DAEMON = "Daemon";
 
-    /** The columns that were there first stay the first. */
+    /** New columns go at the end, to keep existing columns in place. */
     private static final Layout LAYOUT = Layout.of(
             "{{.Version}}\t{{.Java}}\t{{.Platform}}\t{{.Commit}}\t{{.Formats}}\t{{.Program}}",
             "{{.Version}}",
@@ -70,12 +70,12 @@ final class VersionCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** Scripts that only ask for the version of the tool wait for nobody. */
+    /** A template that needs only the CLI's version must not wait for the daemon. */
     private static boolean wantsDaemon(Output output) {
         return !(output instanceof Output.Template(var text)) || text.contains(DAEMON) || text.contains("json");
     }
 
-    /** Where none answers the tool has a version all the same. */
+    /** Returns empty if the daemon is unreachable, so that the CLI's version is still printed. */
     private Optional<DaemonStatus> daemon() throws CommandException, InterruptedException {
         try (var client = context.connect()) {
             return Optional.of(client.status());
@@ -85,7 +85,10 @@ final class VersionCommand implements Callable<Integer> {
         }
     }
 
-    /** A table has a line for each program; else the daemon is a part of the one answer, empty where none answers. */
+    /**
+     * A table has one row per program. Other formats nest the daemon in a single object, with empty fields if it is
+     * unreachable.
+     */
     private static List<Value.Struct> rows(Output output, Optional<DaemonStatus> status) {
         var tool = row(
                 "stackctl",
@@ -106,7 +109,10 @@ final class VersionCommand implements Callable<Integer> {
         return List.of(new Value.Struct(tool));
     }
 
-    /** {@code format}: the highest that it reads, and it reads all before; 0 where that is not known. */
+    /**
+     * {@code format} is the highest state format that the program reads (it reads all earlier formats too), or 0 if
+     * unknown.
+     */
     private static SequencedMap<String, Value> row(
             String program, Build build, int format, String java, String platform) {
         var fields = new LinkedHashMap<String, Value>();

@@ -1,4 +1,4 @@
-/** The command line tool: one class per command, printers, the client of the cluster. */
+/** The CLI: one class per command, the output printers, and the cluster client. */
 @NullMarked
 package io.stackctl.cli;
 

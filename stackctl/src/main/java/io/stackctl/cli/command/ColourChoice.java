@@ -1,6 +1,6 @@
 package io.stackctl.cli.command;
 
-/** When output is coloured. */
+/** When to color the output. */
 public enum ColourChoice {
     AUTO,
     ALWAYS,

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What a command has of the world around it. */
+/** A command's access to its environment: the terminal, variables, the clock and the daemon. */
 public record CommandContext(
         Terminal terminal,
         Map<String, String> environment,
         InstantSource clock,
         Connector connector,
         GlobalOptions globals) {
-    /** Reaches a daemon. */
+    /** Connects to a daemon. */
     public interface Connector {
         public ClusterClient connect(HostAddress host) throws ClusterException, InterruptedException;
     }
@@ -41,12 +41,12 @@ public record CommandContext(
         return globals.address(environment, contexts());
     }
 
-    /** The context that is used; empty when a host is named instead. */
+    /** Returns the active context; empty if a host was specified instead. */
     public Optional<String> named() throws CommandException {
         return globals.named(environment, contexts());
     }
 
-    /** The clusters that the user has names for. */
+    /** Returns the user's saved contexts. */
     public NamedContexts contexts() {
         return NamedContexts.of(environment);
     }
@@ -55,7 +55,7 @@ public record CommandContext(
         return terminal.colour(globals.colour, environment);
     }
 
-    /** Commands to the runner, if one reads along. */
+    /** Returns a writer for workflow commands if the CLI runs under a CI runner that reads them. */
     public Optional<WorkflowCommands> workflow() {
         return WorkflowCommands.wanted(environment)
                 ? Optional.of(new WorkflowCommands(
@@ -71,13 +71,13 @@ public record CommandContext(
         terminal.out().println(line);
     }
 
-    /** Like {@link #tell}, for text that may contain the CLI's own colour sequences. */
+    /** Like {@link #tell}, for text that may contain the CLI's own color sequences. */
     public void tellInColour(String text) {
         terminal.out().flush();
         terminal.err().writeBytes((TerminalText.escapeKeepingColours(text) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A warning or a word on progress. */
+    /** Prints a warning or progress message to stderr. */
     public void tell(String line) {
         terminal.out().flush();
         terminal.err().println(line);

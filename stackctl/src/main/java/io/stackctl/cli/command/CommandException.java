@@ -2,7 +2,7 @@ package io.stackctl.cli.command;
 
 import java.io.Serial;
 
-/** A command cannot do what it was asked for. The message is what the user reads. */
+/** A command failure whose message is shown to the user. */
 public final class CommandException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -21,7 +21,7 @@ public final class CommandException extends Exception {
         this.coloured = coloured;
     }
 
-    /** An error whose message may contain the CLI's own colour sequences. */
+    /** An error whose message may contain the CLI's own color sequences. */
     public static CommandException colouredError(String message) {
         return new CommandException(ExitCode.ERROR, message, true);
     }

@@ -2,8 +2,8 @@ package io.stackctl.cli.command;
 
 import picocli.CommandLine.Model.CommandSpec;
 
-/** A command whose options are not all written on it. */
+/** A command that adds options programmatically, beyond those it declares with annotations. */
 public interface Completed {
-    /** Called when the command has its place in the tree, and with it the options of every command. */
+    /** Called after the command has been added to the tree and has inherited the global options. */
     void complete(CommandSpec spec);
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 
-/** Why a file cannot be read, in the words of the system. */
+/** Describes file errors in the operating system's wording. */
 public final class FileErrors {
     private FileErrors() {}
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Conditions that narrow a list. */
+/** The {@code --filter} option of list commands. */
 public final class FilterOption {
     @Option(
             names = {"-f", "--filter"},

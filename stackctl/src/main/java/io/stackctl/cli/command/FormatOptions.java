@@ -5,19 +5,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a list is printed. */
+/** The output format options of list commands. */
 public final class FormatOptions {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
             description =
-                    "Format: table, 'table TEMPLATE', json (an object a line), raw where there is one, or a Go template")
+                    "Format output: table, 'table TEMPLATE', json (one object per line), raw (where supported), " + "or a Go template")
     public String format = "";
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "table|json|yaml",
-            description = "Print one document: table, json or yaml")
+            description = "Print the result as a single document: table, json or yaml")
     @Nullable
     OutputChoice output;
 

@@ -12,8 +12,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * A file that is there whole or not at all, that only its owner reads, and that never takes the place of another. It is
- * written beside its place under another name.
+ * Creates a file atomically, readable only by its owner, without ever replacing an existing file. The content is first
+ * written to a temporary file in the same directory.
  */
 public final class FreshFile implements AutoCloseable {
     private final Path place;
@@ -26,7 +26,7 @@ public final class FreshFile implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Refuses when there is something at the place already. */
+    /** Fails if the target already exists. */
     public static FreshFile at(Path place) throws IOException {
         if (Files.exists(place)) {
             throw new FileAlreadyExistsException(place.toString());
@@ -34,7 +34,7 @@ public final class FreshFile implements AutoCloseable {
         var whole = place.toAbsolutePath();
         var unfinished = whole.resolveSibling(
                 "." + whole.getFileName() + "." + ProcessHandle.current().pid() + ".part");
-        // Of a process that was killed: in containers many have the same number.
+        // A killed process may have left this file behind; PIDs often repeat in containers.
         Files.deleteIfExists(unfinished);
         unfinished.toFile().deleteOnExit();
         var channel = FileChannel.open(
@@ -48,11 +48,11 @@ public final class FreshFile implements AutoCloseable {
         return Channels.newOutputStream(channel);
     }
 
-    /** Puts it in its place; when this returns, it is on the disk. */
+    /** Publishes the file under its final name and syncs it to disk. */
     public void keep() throws IOException {
         channel.force(true);
         channel.close();
-        // A link, for a move would replace what came there meanwhile.
+        // Use a link, because a move would replace a file created in the meantime.
         Files.createLink(place, unfinished);
         Files.delete(unfinished);
         try (var folder = FileChannel.open(place.resolveSibling("."), StandardOpenOption.READ)) {
@@ -60,7 +60,7 @@ public final class FreshFile implements AutoCloseable {
         }
     }
 
-    /** Nothing is left of one that was not kept. */
+    /** Deletes the temporary file if {@link #keep} was not called. */
     @Override
     public void close() throws IOException {
         channel.close();

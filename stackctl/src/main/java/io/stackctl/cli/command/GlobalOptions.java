@@ -7,7 +7,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** Options that every command takes, before its name or after it. */
+/** Options that every command accepts, before or after the command name. */
 public final class GlobalOptions {
     public static final String HOST_VARIABLE = "STACKCTL_HOST";
     public static final String CONTEXT_VARIABLE = "STACKCTL_CONTEXT";
@@ -18,14 +18,14 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "ADDRESS",
             description =
-                    "The daemon: unix:///PATH, ssh://[USER@]HOST or tcp://HOST[:2377] (default: $STACKCTL_HOST, or that of the context)")
+                    "Daemon to connect to: unix:///PATH, ssh://[USER@]HOST or tcp://HOST[:2377] (default: " + "$STACKCTL_HOST, or the context's host)")
     public String host = "";
 
     @Option(
             names = "--context",
             scope = ScopeType.INHERIT,
             paramLabel = "CONTEXT",
-            description = "Name of the context to use (default: $STACKCTL_CONTEXT, or what \"context use\" chose)")
+            description = "Name of the context to use (default: $STACKCTL_CONTEXT, or the context set with \"stackctl " + "context use\")")
     public String context = "";
 
     @Option(
@@ -33,33 +33,33 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
             description =
-                    "Client certificate that opens a tcp:// host (default: that of the context, or $STACKCTL_CERTIFICATE)")
+                    "Client certificate for a tcp:// host (default: the context's certificate, or $STACKCTL_CERTIFICATE)")
     public String certificate = "";
 
     @Option(
             names = "--color",
             scope = ScopeType.INHERIT,
             paramLabel = "WHEN",
-            description = "Colour messages: auto, always or never (default: auto)")
+            description = "When to color output: auto, always or never (default: auto)")
     ColourChoice colour = ColourChoice.AUTO;
 
     @Option(
             names = "--stale",
             scope = ScopeType.INHERIT,
             description =
-                    "Read what the manager that is asked knows, also when it reaches no other; says how old it is")
+                    "Read the manager's local state, even without a quorum, and report how old it is")
     boolean stale;
 
-    /** What the command line says, else the environment, else what the user chose with {@code context use}. */
+    /** Resolves the daemon's address from the command line, then the environment, then {@code context use}. */
     HostAddress address(Map<String, String> environment, NamedContexts contexts) throws CommandException {
         return withCertificate(host(environment, contexts), environment);
     }
 
-    /** The one that is named wins over that of the context, and that over the one in the environment. */
+    /** {@code --certificate} overrides the context's certificate, which overrides the environment variable. */
     private HostAddress withCertificate(HostAddress address, Map<String, String> environment) throws CommandException {
         if (!(address instanceof HostAddress.Tcp tcp)) {
             if (!certificate.isEmpty()) {
-                throw CommandException.error("--certificate opens tcp:// hosts, and this is " + address);
+                throw CommandException.error("--certificate applies only to tcp:// hosts, but the host is " + address);
             }
             return address;
         }
@@ -80,7 +80,7 @@ public final class GlobalOptions {
                 : parsed(host.isEmpty() ? environment.getOrDefault(HOST_VARIABLE, "") : host);
     }
 
-    /** The context that says where the daemon is; empty when a host is named instead. */
+    /** Returns the context that provides the daemon's address; empty if a host was specified instead. */
     Optional<String> named(Map<String, String> environment, NamedContexts contexts) throws CommandException {
         if (!host.isEmpty()) {
             return Optional.empty();
@@ -96,8 +96,6 @@ public final class GlobalOptions {
 
     public static HostAddress parsed(String text) throws CommandException {
         return HostAddress.parse(text)
-                .orElseThrow(() -> CommandException.error("invalid host " + text
-                        + ": the daemon is reached by unix:///path/to/its.sock, ssh://[USER@]HOST[:PORT] or"
-                        + " tcp://HOST[:PORT]"));
+                .orElseThrow(() -> CommandException.error("invalid host " + text + ": expected unix:///path/to/daemon.sock, ssh://[USER@]HOST[:PORT] or tcp://HOST[:PORT]"));
     }
 }

@@ -2,8 +2,8 @@ package io.stackctl.cli.command;
 
 import picocli.CommandLine.Option;
 
-/** Every command explains itself. */
+/** The {@code --help} option of every command. */
 public final class HelpOption {
-    @Option(names = "--help", usageHelp = true, description = "Show this text")
+    @Option(names = "--help", usageHelp = true, description = "Show this help")
     boolean asked;
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Help.IParamLabelRenderer;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The library's help, but for flags that are on or off: the value that they may have is not shown. */
+/** Customizes picocli's help to hide the optional value of boolean flags. */
 public final class HelpText extends Help {
     public HelpText(CommandSpec spec, ColorScheme colours) {
         super(spec, colours);
@@ -33,7 +33,7 @@ public final class HelpText extends Help {
         };
     }
 
-    /** A description in one line; the library reads it as a format. */
+    /** Joins a description into one line, expanding it as a format string as picocli does. */
     public static String oneLine(String... description) {
         return String.format(String.join(" ", description))
                 .replaceAll("\\s+", " ")

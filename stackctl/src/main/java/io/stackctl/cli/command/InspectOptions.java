@@ -10,18 +10,18 @@ import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** How objects are shown in full. */
+/** The output options of inspect commands. */
 public final class InspectOptions {
     @Mixin
     private final FormatOptions format = new FormatOptions();
 
-    @Option(names = "-f", paramLabel = "FORMAT", description = "The same as --format")
+    @Option(names = "-f", paramLabel = "FORMAT", description = "Shorthand for --format")
     private String shortFormat = "";
 
     @Option(names = "--pretty", description = "Print the information in a human friendly format")
     private boolean pretty;
 
-    /** Refuses flags that do not go together, before anything is asked. */
+    /** Rejects conflicting flags before any request is sent. */
     public void check() throws CommandException {
         format.format = format.format.isEmpty() ? shortFormat : format.format;
         if (pretty && !format.format.isEmpty()) {
@@ -30,7 +30,7 @@ public final class InspectOptions {
         format.output();
     }
 
-    /** {@code details}: an object as a tree; {@code prettily}: as lines for people. */
+    /** {@code details} converts an object to a value tree; {@code prettily} renders it for {@code --pretty}. */
     public <T> String print(List<T> objects, Function<T, Value.Struct> details, Function<T, String> prettily)
             throws CommandException {
         if (pretty || format.format.equals("pretty")) {

@@ -3,13 +3,13 @@ package io.stackctl.cli.command;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Says what goes on in the cluster when the user interrupts a wait. The JVM turns SIGINT into the exit code 130 by
- * itself; while it does, this text is printed.
+ * Prints what continues in the cluster when the user interrupts a wait. The JVM itself turns SIGINT into exit code 130;
+ * the message is printed from a shutdown hook.
  */
 public final class Interruption implements AutoCloseable {
     private final AtomicBoolean over = new AtomicBoolean();
 
-    /** From now on {@code say} is run, on another thread, when the process is told to end. */
+    /** Runs {@code say} on another thread if the process is terminated before {@link #close}. */
     public Interruption(Runnable say) {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
@@ -21,7 +21,7 @@ public final class Interruption implements AutoCloseable {
                         "stackctl-interrupted"));
     }
 
-    /** The wait has ended by itself. */
+    /** Marks the wait as finished, so that nothing is printed at shutdown. */
     @Override
     public void close() {
         over.set(true);

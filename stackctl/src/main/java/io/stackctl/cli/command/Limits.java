@@ -2,64 +2,67 @@ package io.stackctl.cli.command;
 
 import java.time.Duration;
 
-/** Every bound of the commands. */
+/** Timeouts, poll intervals and size limits of the commands. */
 public final class Limits {
     private Limits() {}
 
-    /** Between two looks how far the managers are. */
+    /** The interval between two samples of the managers' replication progress. */
     public static final Duration DIAGNOSIS_LOOK = Duration.ofSeconds(1);
 
-    /** Between two looks how far a rotation of the root is. */
+    /** The poll interval during a root CA rotation. */
     public static final Duration ROTATION_LOOK = Duration.ofMillis(500);
 
-    /** How long a deploy or a removal is waited for, unless the user says otherwise. */
+    /** The default timeout for a deploy or a removal. */
     public static final Duration WAIT = Duration.ofMinutes(10);
 
-    /** After how long a machine that joins says that it waits. */
+    /** The delay before {@code swarm join} reports that it is still waiting. */
     public static final Duration JOIN_NOTICE = Duration.ofSeconds(3);
 
-    /** After how long a node that leaves says what it waits for. */
+    /** The delay before {@code swarm leave} reports what it is waiting for. */
     public static final Duration LEAVE_NOTICE = Duration.ofSeconds(5);
 
-    /** Between two looks whether a drained node is empty. */
+    /** The poll interval while a node drains. */
     public static final Duration DRAIN_LOOK = Duration.ofMillis(500);
 
-    /** How long the lock of a stack is waited for, unless the user says otherwise: as long as whoever holds it waits. */
+    /** The default wait for a stack's lock, which matches the lock holder's default timeout. */
     public static final Duration LOCK_WAIT = WAIT;
 
-    /** Bytes of a secret, the first that is too large; Docker's bound. */
+    /** A secret must be smaller than this many bytes, as in Docker. */
     public static final int SECRET_BYTES = 512_000;
 
-    /** Bytes of a config, the first that is too large; Docker's bound. */
+    /** A config must be smaller than this many bytes, as in Docker. */
     public static final int CONFIG_BYTES = 1_024_000;
 
-    /** Bytes that are carried at a time between the daemon and the standard streams. */
+    /** The buffer size for copying between the daemon and the standard streams. */
     public static final int COPY_BYTES = 32 << 10;
 
-    /** Contexts that a user keeps. */
+    /** The maximum number of contexts per user. */
     static final int CONTEXTS = 1_000;
 
-    /** Characters of the passphrase of a backup, at least; the daemon's bound. */
+    /** The minimum length of a backup passphrase, which the daemon also enforces. */
     public static final int PASSPHRASE_LEAST = 12;
 
-    /** Bytes that are read for a passphrase. */
+    /** The maximum number of bytes read for a passphrase. */
     public static final int PASSPHRASE_BYTES = 4096;
 
-    /** Between two looks at a task whose output is shown, while there is none. */
+    /** The interval at which a task's state is polled while it produces no output. */
     public static final Duration TASK_LOOK = Duration.ofMillis(500);
 
-    /** How long the width of the terminal is believed. */
+    /** How long the terminal width is cached. */
     static final Duration WIDTH_AGE = Duration.ofSeconds(1);
 
-    /** How long {@code stty} may take to tell it, */
+    /** The timeout for {@code stty} to report the terminal size. */
     static final Duration WIDTH_ANSWER = Duration.ofSeconds(1);
 
-    /** and to change the terminal, which must not stay half changed on a busy machine. */
+    /**
+     * The timeout for {@code stty} to change terminal modes. It is generous so that a busy host does not leave the
+     * terminal half configured.
+     */
     static final Duration TERMINAL_CHANGE = Duration.ofSeconds(10);
 
-    /** How long a credential helper of docker may take: a person may have to open a key ring. */
+    /** The timeout for a Docker credential helper, which may wait for the user to unlock a keyring. */
     public static final Duration CREDENTIAL_HELPER = Duration.ofSeconds(60);
 
-    /** Bytes of its answer. */
+    /** The maximum size of a credential helper's response. */
     public static final int CREDENTIAL_BYTES = 64 << 10;
 }

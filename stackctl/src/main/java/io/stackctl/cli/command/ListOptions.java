@@ -6,7 +6,7 @@ import io.stackctl.cli.output.Output;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 
-/** How any list is printed. */
+/** The {@code --format}, {@code --output} and {@code --quiet} options of list commands. */
 public final class ListOptions {
     @Mixin
     private final FormatOptions format = new FormatOptions();
@@ -18,7 +18,10 @@ public final class ListOptions {
         return new Listing(layout, format.output(), quiet.quiet);
     }
 
-    /** {@code row}: the template of a row, below no headers, where the user asks for no other look. */
+    /**
+     * Like {@link #listing(Layout)}, but defaults to the template {@code row}, without headers, if the user chose no
+     * format.
+     */
     public Listing listing(Layout layout, String row) throws CommandException {
         var wanted = format.output();
         boolean usual = wanted.equals(new Output.Table(Optional.empty())) && !quiet.quiet;

@@ -17,8 +17,8 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * Names that a user has for clusters, each a file in a folder of the user's; {@code default} is the daemon of this machine and
- * has none. Names and their rule are docker's.
+ * Stores the user's contexts, one file each, in the configuration directory. The {@code default} context is the local
+ * daemon and has no file. Naming rules are the same as Docker's.
  */
 public final class NamedContexts {
     public static final String DEFAULT = "default";
@@ -32,10 +32,10 @@ public final class NamedContexts {
         this.folder = folder;
     }
 
-    /** {@code description}: may be empty. */
+    /** A named connection to a cluster. {@code description} may be empty. */
     public record NamedContext(String name, String description, HostAddress host) {}
 
-    /** Where {@code STACKCTL_CONFIG} says, else where configurations of users are. */
+    /** Uses {@code STACKCTL_CONFIG} if it is set, otherwise the XDG configuration directory. */
     static NamedContexts of(Map<String, String> environment) {
         var own = environment.getOrDefault("STACKCTL_CONFIG", "");
         if (!own.isEmpty()) {
@@ -52,7 +52,7 @@ public final class NamedContexts {
 
     public NamedContext find(String name) throws CommandException {
         if (name.equals(DEFAULT)) {
-            return new NamedContext(DEFAULT, "The daemon of this machine", HostAddress.DEFAULT);
+            return new NamedContext(DEFAULT, "The local daemon", HostAddress.DEFAULT);
         }
         check(name);
         var properties = new Properties();
@@ -60,13 +60,13 @@ public final class NamedContexts {
             properties.load(new StringReader(Files.readString(file(name))));
         } catch (NoSuchFileException none) {
             throw CommandException.error(
-                    "context \"" + name + "\" does not exist; stackctl context ls lists those there are");
+                    "context \"" + name + "\" does not exist; list contexts with stackctl context ls");
         } catch (IOException | IllegalArgumentException damaged) {
             throw CommandException.error("cannot read " + file(name) + ": " + damaged.getMessage());
         }
         var host = HostAddress.parse(properties.getProperty("host", ""))
                 .orElseThrow(
-                        () -> CommandException.error(file(name) + " names no host: remove the context and create it"));
+                        () -> CommandException.error(file(name) + " has no valid host: remove the context and create it again"));
         return new NamedContext(name, properties.getProperty("description", ""), withCertificate(name, host));
     }
 
@@ -78,7 +78,7 @@ public final class NamedContexts {
         return Files.exists(certificate(name)) ? known.with(certificate(name)) : known;
     }
 
-    /** By name; the one of this machine among them. */
+    /** Returns all contexts, including {@code default}, sorted by name. */
     public List<NamedContext> all() throws CommandException {
         var all = new java.util.ArrayList<NamedContext>();
         for (var name : names()) {
@@ -106,24 +106,26 @@ public final class NamedContexts {
         return name.equals(DEFAULT) || Files.exists(file(name));
     }
 
-    /** Refuses a name that cannot be, or is there. */
+    /** Fails if the name is invalid or taken, or if the context limit has been reached. */
     public void checkFree(String name) throws CommandException {
         check(name);
         if (exists(name)) {
             throw CommandException.error("context \"" + name + "\" already exists");
         }
         if (names().size() >= Limits.CONTEXTS) {
-            throw CommandException.error("there are " + Limits.CONTEXTS + " contexts already; remove some");
+            throw CommandException.error("the limit of " + Limits.CONTEXTS + " contexts has been reached; remove some with stackctl context rm");
         }
     }
 
-    /** {@code certificate}: the text of a client's certificate with its key, for a host that needs one. */
+    /** {@code certificate} is the PEM text of a client certificate and its key, for a host that needs one. */
     public void create(NamedContext context, Optional<String> certificate) throws CommandException {
         checkFree(context.name());
         put(context, certificate);
     }
 
-    /** In the place of the one of that name. An empty certificate leaves the one there is, if the host needs one. */
+    /**
+     * Replaces the context of the same name. Without a new certificate, the existing one is kept if the host needs it.
+     */
     public void replace(NamedContext context, Optional<String> certificate) throws CommandException {
         find(context.name());
         put(context, certificate);
@@ -131,12 +133,12 @@ public final class NamedContexts {
 
     private void put(NamedContext context, Optional<String> certificate) throws CommandException {
         if (certificate.isPresent()) {
-            // First: a context without it would be there and not work.
+            // Write the certificate first, so that the context never exists without it.
             write(certificate(context.name()), certificate.get());
         } else if (!(context.host() instanceof HostAddress.Tcp)) {
             delete(certificate(context.name()));
         }
-        // Another host may be of another cluster.
+        // The new host may belong to a different cluster.
         delete(managers(context.name()));
         var properties = new Properties();
         properties.setProperty("host", context.host().toString());
@@ -145,7 +147,7 @@ public final class NamedContexts {
         try {
             properties.store(text, null);
         } catch (IOException impossible) {
-            throw new IllegalStateException("a string takes everything", impossible);
+            throw new IllegalStateException("writing to a StringWriter cannot fail", impossible);
         }
         write(file(context.name()), text.toString());
     }
@@ -168,7 +170,7 @@ public final class NamedContexts {
         }
     }
 
-    /** What {@code context use} chose, whether or not it still is there. */
+    /** Returns the name selected with {@code context use}, even if that context no longer exists. */
     public String current() throws CommandException {
         var file = folder.resolve(CURRENT);
         try {
@@ -204,12 +206,12 @@ public final class NamedContexts {
         return folder.resolve("contexts").resolve(name + ".pem");
     }
 
-    /** Where the managers are, as one of them said last. */
+    /** The file that caches the manager addresses last reported by the cluster. */
     private Path managers(String name) {
         return folder.resolve("contexts").resolve(name + ".managers");
     }
 
-    /** Whole or not at all, and for its owner alone from the first byte on. */
+    /** Writes the file atomically, with owner-only permissions from the start. */
     private static void write(Path file, String text) throws CommandException {
         try {
             Files.createDirectories(file.resolveSibling("."));

@@ -6,7 +6,10 @@ import io.stackctl.cluster.NodesNamed;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The nodes that a user names, or says to be this one with {@code self}; with what to say of names that are not one node's. */
+/**
+ * The result of resolving node names, IDs and {@code self}: the nodes found, and an error for each unknown or ambiguous
+ * name.
+ */
 public record NodeNames(List<Node> found, List<String> problems) {
     static final String SELF = "self";
 
@@ -31,7 +34,7 @@ public record NodeNames(List<Node> found, List<String> problems) {
         return new NodeNames(found, problems);
     }
 
-    /** Once those that were found are shown. */
+    /** Fails with the collected errors. Call it after printing the nodes that were found. */
     public void tellProblems(CommandContext context) throws CommandException {
         if (!problems.isEmpty()) {
             context.terminal().flush();

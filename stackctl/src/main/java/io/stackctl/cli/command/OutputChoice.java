@@ -1,6 +1,6 @@
 package io.stackctl.cli.command;
 
-/** What {@code -o} takes. */
+/** The values of {@code -o}. */
 public enum OutputChoice {
     TABLE,
     JSON,

@@ -1,6 +1,6 @@
 package io.stackctl.cli.command;
 
-/** How a wait is shown on stderr. AUTO: TTY on a terminal, else PLAIN. */
+/** How progress is shown on stderr. AUTO means TTY on a terminal and PLAIN otherwise. */
 public enum ProgressChoice {
     AUTO,
     TTY,

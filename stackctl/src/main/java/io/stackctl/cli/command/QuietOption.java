@@ -2,7 +2,7 @@ package io.stackctl.cli.command;
 
 import picocli.CommandLine.Option;
 
-/** Ids alone. */
+/** The {@code --quiet} option, which prints only IDs. */
 public final class QuietOption {
     @Option(
             names = {"-q", "--quiet"},

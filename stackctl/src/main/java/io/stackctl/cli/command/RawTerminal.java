@@ -5,8 +5,8 @@ import java.lang.reflect.Proxy;
 import java.util.Optional;
 
 /**
- * The user's terminal while a program far away has it: each key goes there at once, Ctrl-C among them, and nothing is shown that does not come
- * from there. It is as before once this is closed, also when the tool is killed.
+ * Puts the user's terminal in raw mode for a remote process: every key, including Ctrl-C, is forwarded immediately, and
+ * local echo is off. The terminal is restored on close, or by a shutdown hook if the CLI is terminated.
  */
 public final class RawTerminal implements AutoCloseable {
     private final String before;
@@ -16,7 +16,7 @@ public final class RawTerminal implements AutoCloseable {
         this.before = before;
     }
 
-    /** Empty without a terminal. */
+    /** Returns empty if there is no terminal. */
     public static Optional<RawTerminal> enter() {
         var before = Stty.run(Limits.TERMINAL_CHANGE, "-g");
         if (before.isEmpty()) {
@@ -31,7 +31,7 @@ public final class RawTerminal implements AutoCloseable {
         return Optional.of(raw);
     }
 
-    /** Rows and columns; empty where that is not known. */
+    /** Returns the rows and columns, or empty if they are unknown. */
     public static Optional<Size> size() {
         return Stty.run(Limits.WIDTH_ANSWER, "size")
                 .filter(size -> size.matches("[1-9]\\d{0,4} [1-9]\\d{0,4}"))
@@ -39,10 +39,10 @@ public final class RawTerminal implements AutoCloseable {
                 .map(size -> new Size(Integer.parseInt(size[0]), Integer.parseInt(size[1])));
     }
 
-    /** Calls back, on a thread of its own, when the window gets another size. */
+    /** Runs the callback on a separate thread when the window is resized. */
     public static void onResize(Runnable callback) {
         try {
-            // By name: javac warns of each use of this class, which every JVM has.
+            // Use reflection, because javac warns about every direct use of this class, although every JVM has it.
             var signal = Class.forName("sun.misc.Signal");
             var handler = Class.forName("sun.misc.SignalHandler");
             var proxy =
@@ -53,7 +53,7 @@ public final class RawTerminal implements AutoCloseable {
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance("WINCH"), proxy);
         } catch (ReflectiveOperationException unknown) {
-            // A system without that signal: the window keeps the size that it began with.
+            // Without SIGWINCH, the window keeps its initial size.
         }
     }
 
@@ -67,7 +67,7 @@ public final class RawTerminal implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atEnd);
         } catch (IllegalStateException ending) {
-            // The tool was told to end meanwhile: the hook runs.
+            // The JVM is already shutting down, so the hook runs anyway.
         }
     }
 }

@@ -4,7 +4,7 @@ import io.stackctl.cli.client.Responses.RemovedContent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What was removed by name: each name that went on stdout, then all errors together. */
+/** Prints the result of a removal: each removed name on stdout, then all errors together. */
 public final class RemovedNames {
     private RemovedNames() {}
 

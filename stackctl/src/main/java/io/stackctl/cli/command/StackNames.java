@@ -4,13 +4,13 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.diagnostic.Suggestion;
 
-/** Names of stacks as users type them. */
+/** Validates stack names and suggests corrections. */
 public final class StackNames {
     private static final String BLANKS_AND_QUOTES = " \t\n\u000B\f\r'\"";
 
     private StackNames() {}
 
-    /** Docker refuses a name only when nothing is left of it without blanks and quotes. */
+    /** Like Docker, rejects only a name that consists entirely of whitespace and quotes. */
     public static void check(String name) throws CommandException {
         for (int at = 0; at < name.length(); at++) {
             if (BLANKS_AND_QUOTES.indexOf(name.charAt(at)) < 0) {
@@ -20,7 +20,7 @@ public final class StackNames {
         throw CommandException.error("invalid stack name: \"" + name + "\"");
     }
 
-    /** {@code  (did you mean demo?)}, if a stack has nearly that name. */
+    /** Returns a hint such as {@code (did you mean demo?)} if a stack has a similar name. */
     public static String meant(ClusterClient client, String name) throws ClusterException, InterruptedException {
         var names =
                 client.stacks().stream().map(summary -> summary.stack().name()).toList();

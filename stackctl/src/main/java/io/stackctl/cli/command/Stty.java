@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Asks and sets the terminal that the tool was started from. */
+/** Queries and configures the controlling terminal through {@code stty}. */
 final class Stty {
     private Stty() {}
 
-    /** What {@code stty} prints; empty where there is no terminal, or no {@code stty}. */
+    /** Returns the output of {@code stty}; empty if there is no terminal or no {@code stty}. */
     static Optional<String> run(Duration limit, String... arguments) {
         var command = new ArrayList<>(List.of("stty"));
         command.addAll(List.of(arguments));

@@ -13,12 +13,12 @@ import io.stackctl.cli.progress.NextRuns;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Which tasks are listed, and how. */
+/** The filter and format options of task lists. */
 public final class TaskListOptions {
     @Option(names = "--no-resolve", description = "Do not map IDs to Names")
     private boolean noResolve;
 
-    @Option(names = "--no-trunc", description = "Do not truncate output, and show digests of images")
+    @Option(names = "--no-trunc", description = "Do not truncate output, and show image digests")
     private boolean noTruncation;
 
     @Mixin
@@ -30,12 +30,12 @@ public final class TaskListOptions {
     @Mixin
     private final FilterOption filter = new FilterOption();
 
-    /** Makes the list of an answer; empty when no task fits. */
+    /** Formats the tasks in a response; returns an empty string if no task matches. */
     public interface Printer {
         String print(ClusterClient client, Responses.Tasks tasks) throws ClusterException, InterruptedException;
     }
 
-    /** Flags that are wrong are told before anything is asked. */
+    /** Validates the flags before any request is sent. */
     public Printer printer(CommandContext context) throws CommandException {
         var filters = TaskRows.filters(filter.flags);
         Output output = format.output();

@@ -10,8 +10,8 @@ public final class TemplateOutput {
     private TemplateOutput() {}
 
     /**
-     * A script that extracts a value with {@code inspect --format} needs its exact text, and a template that contains colour sequences
-     * is meant to print them.
+     * A script that extracts a value with {@code inspect --format} needs its exact text, and a template that contains
+     * color sequences is meant to print them.
      */
     public static CommandContext adjust(CommandContext context, List<String> arguments) {
         boolean inspect = arguments.contains("inspect");

@@ -15,9 +15,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Where a command reads and writes. stdout is data, stderr is progress and warnings.
+ * A command's standard streams. stdout carries data; stderr carries progress and warnings.
  *
- * @param outIsTerminal whether a person reads stdout; {@code errIsTerminal} likewise
+ * @param outIsTerminal whether stdout is a terminal
+ * @param errIsTerminal whether stderr is a terminal
  */
 public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean outIsTerminal, boolean errIsTerminal) {
     private static final int BUFFER = 16 << 10;
@@ -31,12 +32,12 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
         return stream instanceof EscapingPrintStream ? stream : new EscapingPrintStream(stream, TerminalText::escape);
     }
 
-    /** The same streams, with another rule for the text on stdout. */
+    /** Returns the same streams with a different escaping rule for stdout. */
     Terminal withOutEscape(UnaryOperator<String> escape) {
         return new Terminal(new EscapingPrintStream(out, escape), err, in, outIsTerminal, errIsTerminal);
     }
 
-    /** The three streams of this process. stdout is buffered: call {@link #flush} before the end. */
+    /** Returns the streams of this process. stdout is buffered, so call {@link #flush} before exiting. */
     static Terminal ofProcess() {
         return new Terminal(
                 new PrintStream(
@@ -49,7 +50,7 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
                 isTerminal(2));
     }
 
-    /** Linux names what a descriptor leads to; that is enough, and needs no native call. */
+    /** Reads the descriptor's target from /proc, which avoids a native call to isatty. */
     private static boolean isTerminal(int descriptor) {
         try {
             String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
@@ -60,12 +61,12 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
         }
     }
 
-    /** Whether a person types stdin. */
+    /** Whether stdin is a terminal. */
     public boolean inIsTerminal() {
         return in instanceof FileInputStream && isTerminal(0);
     }
 
-    /** What a person types unseen; empty when nobody is there to type. */
+    /** Prompts for input without echo; empty if there is no terminal. */
     public Optional<String> hidden(String prompt) {
         var console = inIsTerminal() ? System.console() : null;
         if (console == null || !console.isTerminal()) {
@@ -75,7 +76,7 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
         return typed == null ? Optional.empty() : Optional.of(new String(typed));
     }
 
-    /** Whether stderr may be coloured: {@code auto} asks the terminal, NO_COLOR and TERM. */
+    /** Whether to color stderr. {@code auto} depends on the terminal, NO_COLOR and TERM. */
     boolean colour(ColourChoice choice, Map<String, String> environment) {
         return switch (choice) {
             case ALWAYS -> true;

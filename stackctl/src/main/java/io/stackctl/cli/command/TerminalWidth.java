@@ -2,7 +2,7 @@ package io.stackctl.cli.command;
 
 import io.stackctl.cli.client.RemoteCommand.Size;
 
-/** Columns of the terminal, asked again now and then because windows change. */
+/** The terminal's width, refreshed periodically because the window can be resized. */
 public final class TerminalWidth {
     private static final int USUAL = 80;
 
@@ -17,7 +17,7 @@ public final class TerminalWidth {
         return columns;
     }
 
-    /** The usual number where there is no terminal. */
+    /** Falls back to the default width if there is no terminal. */
     private static int ask() {
         return RawTerminal.size().map(Size::columns).orElse(USUAL);
     }

@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The variables that the user has. The launcher puts back what its shell changed, but sets one variable itself: LC_ALL,
- * by which the JVM reads bytes as UTF-8. It hands the user's own over beside it.
+ * Recovers the user's original environment. The launcher restores what its shell changed, but overrides LC_ALL so that
+ * the JVM decodes UTF-8, and passes the user's value in a separate variable.
  */
 public final class UserEnvironment {
     private static final String OWN_LOCALE = "LC_ALL";

@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** How long a client's certificate shall hold. */
+/** The {@code --valid} option: the validity period of a client certificate. */
 public final class ValidityOption {
     private static final Pattern DAYS = Pattern.compile("(\\d{1,5})d");
 
     @Option(
             names = "--valid",
             paramLabel = "DURATION",
-            description = "How long the certificate holds, such as 12h or 90d (default: 30d, at most 366d)")
+            description = "Validity period of the client certificate, e.g. 12h or 90d, at most 366d (default: 30d)")
     private String valid = "";
 
     public boolean given() {
@@ -30,6 +30,6 @@ public final class ValidityOption {
                 : GoDurations.parse(valid)
                         .filter(duration -> !duration.isNegative())
                         .orElseThrow(() -> CommandException.error(
-                                "--valid " + valid + ": a duration such as 12h or 90d is expected"));
+                                "--valid " + valid + ": expected a duration such as 12h or 90d"));
     }
 }

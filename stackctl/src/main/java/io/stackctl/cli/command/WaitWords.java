@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Says on stderr that a command waits, and for what, until it is closed; less often as time goes by. */
+/** Prints a "still waiting" message to stderr at growing intervals until it is closed. */
 public final class WaitWords implements AutoCloseable {
     private final Thread thread;
 
     /**
-     * Begins.
+     * Starts printing.
      *
-     * @param first until the first word; each further one takes twice as long as the one before
-     * @param words for the time that has passed
+     * @param first the delay before the first message; each later delay is twice the previous one
+     * @param words builds the message from the elapsed time
      */
     public WaitWords(CommandContext context, Duration first, Function<Duration, String> words) {
         this.thread = Thread.ofVirtual().name("wait-words").start(() -> {
@@ -24,7 +24,7 @@ public final class WaitWords implements AutoCloseable {
                     context.tell(words.apply(waited));
                 }
             } catch (InterruptedException _) {
-                // What was waited for is there, or does not come.
+                // The wait is over.
             }
         });
     }

@@ -1,4 +1,4 @@
-/** What every command stands on: its context, options that several share, errors, exit codes, help, the terminal. */
+/** Infrastructure shared by all commands: the context, common options, errors, exit codes, help and the terminal. */
 @NullMarked
 package io.stackctl.cli.command;
 

@@ -5,24 +5,24 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The compose files of a command. */
+/** The options that select compose files, environment files and profiles. */
 final class ComposeFileOption {
     @Option(
             names = {"-c", "--compose-file"},
             paramLabel = "FILE",
-            description = "Path to a Compose file, or - to read from stdin; may be given more than once")
+            description = "Path to a compose file, or - to read from stdin; repeat to merge several files")
     private List<String> files = new ArrayList<>();
 
     @Option(
             names = "--env-file",
             paramLabel = "FILE",
-            description = "File of variables for the Compose files, in place of .env; may be given more than once")
+            description = "File of variables for interpolation, used instead of .env; may be repeated")
     private List<String> envFiles = new ArrayList<>();
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "Also deploy services of this profile; may be given more than once")
+            description = "Also include the services of this profile; may be repeated")
     private List<String> profiles = new ArrayList<>();
 
     List<String> profiles() {
@@ -40,7 +40,7 @@ final class ComposeFileOption {
         return files;
     }
 
-    /** As given; perhaps none. */
+    /** Returns the files as given, possibly none. */
     List<String> files() {
         return files;
     }

@@ -21,11 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads compose files and tells every mistake in them, each with its place. */
+/** Loads compose files and reports every error with its location. */
 final class ComposeInput {
     private static final String PROFILES = "COMPOSE_PROFILES";
 
-    /** As short as a name can be: without a stack only names are refused that no stack can have. */
+    /**
+     * The shortest possible stack name, so that without a stack only names that are invalid in every stack are
+     * rejected.
+     */
     private static final String ANY_STACK = "s";
 
     private final CommandContext context;
@@ -54,14 +57,14 @@ final class ComposeInput {
         this.ofEnvironment = read.diagnostics();
     }
 
-    /** The option adds to the variable. */
+    /** Appends the {@code --profile} values to COMPOSE_PROFILES. */
     private static Map<String, String> withProfiles(CommandContext context, ComposeFileOption option) {
         var variables = new HashMap<>(context.environment());
         option.profiles().forEach(profile -> variables.merge(PROFILES, profile, (one, other) -> one + "," + other));
         return variables;
     }
 
-    /** All that is wrong, or worth knowing, about deploying the files as this stack, or as the one they name. */
+    /** Returns all diagnostics for deploying the files as the given stack, or else as the stack that the files name. */
     Diagnostics check(Optional<String> stack) throws CommandException {
         var loaded = ComposeLoader.load(option.given(), environment, files, reading);
         var found = ofEnvironment.and(loaded.diagnostics());
@@ -76,31 +79,31 @@ final class ComposeInput {
         return file.name().map(Located::value).orElse(ANY_STACK);
     }
 
-    /** The files as one tree, for {@code config}. */
+    /** Returns the merged files as one tree, for {@code config}. */
     Yaml.Mapping forDisplay(boolean interpolate) throws CommandException {
         var shown = ComposeLoader.loadForDisplay(option.given(), environment, files, interpolate, reading);
         return sound(shown.tree(), ofEnvironment.and(shown.diagnostics()));
     }
 
-    /** The files as one model that can be deployed. */
+    /** Returns the merged files as a deployable model. */
     ComposeFile forDeploy() throws CommandException {
         var loaded = ComposeLoader.load(option.given(), environment, files, reading);
         return sound(loaded.file(), ofEnvironment.and(loaded.diagnostics()));
     }
 
-    /** The files as the spec of a stack, with the contents that travel beside it. */
+    /** Converts the model to a stack spec and the contents of its secrets and configs. */
     StackConverter.Converted converted(String stack, ComposeFile file) throws CommandException {
         var converted = StackConverter.convert(stack, file, files, reading);
         sound(converted.stack(), converted.diagnostics());
         return converted;
     }
 
-    /** Keys that Docker ignores and that have an effect here, of what was read so far; one line each. */
+    /** Returns a line for each key read so far that Docker ignores but stackctl applies. */
     List<String> nowHonoured() {
         return notes.stream()
                 .filter(note -> note.code() == Code.NOW_HONOURED)
                 .map(note ->
-                        "! now honoured: " + note.message().replace("`", "").replace(" is honoured", "")
+                        "! now honoured: " + note.message().replace("`", "").replace(" is applied", "")
                                 + note.span().map(span -> " (" + span + ")").orElse(""))
                 .toList();
     }

@@ -11,9 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code stackctl config -c}: the compose file as it is understood. With a verb it is the group of config objects. */
+/** {@code stackctl config -c}: prints the resolved compose file. With a subcommand, it manages config objects. */
 @Command(
-        description = "Output the final compose file, after merges and interpolation; or manage configs",
+        description = "Print the final compose file after merging and interpolation, or manage configs",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl config -c docker-compose.yml",
@@ -36,7 +36,7 @@ public final class ConfigCommand implements Callable<Integer> {
         this.context = context;
     }
 
-    /** For {@code PlainLine}, which is quicker with methods than with fields. */
+    /** Used by {@code PlainLine}, for which reflective method calls are faster than field access. */
     ComposeFileOption compose() {
         return compose;
     }

@@ -12,15 +12,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl convert}: the stack as requests of the Engine API. */
+/** {@code stackctl convert}: prints a stack as Engine API requests. */
 @Command(
-        description = "Output the Engine API requests that would create a stack, as JSON",
+        description = "Print the Engine API requests that would create a stack, as JSON",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl convert -c docker-compose.yml demo",
             "  stackctl convert --compat -c docker-compose.yml demo",
             "",
-            "Ids of secrets and configs are placeholders: a cluster gives them. Contents are in the output."
+            "The IDs of secrets and configs are placeholders, because a cluster assigns them. The output " + "includes the contents of secrets and configs."
         })
 public final class ConvertCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -7,7 +7,7 @@ import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.yaml.Span;
 
-/** Mistakes of the files as annotations, where a runner reads along. */
+/** Reports compose diagnostics as annotations when running under a CI runner. */
 final class DiagnosticAnnotations {
     private DiagnosticAnnotations() {}
 

@@ -11,15 +11,15 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl explain}: what a code of a message means. */
+/** {@code stackctl explain}: describes a diagnostic code. */
 @Command(
-        description = "Explain the code of an error or warning about Compose files; without a code, list them",
+        description = "Explain a compose file error or warning code, or list all codes",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl explain unknown-key", "  stackctl explain"})
 public final class ExplainCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "CODE", arity = "0..1", description = "The code, as in error[unknown-key]")
+    @Parameters(paramLabel = "CODE", arity = "0..1", description = "Diagnostic code, such as unknown-key in error[unknown-key]; omit it to list all codes")
     private String code = "";
 
     public ExplainCommand(CommandContext context) {
@@ -36,8 +36,8 @@ public final class ExplainCommand implements Callable<Integer> {
         if (known.isEmpty()) {
             String near = Suggestion.didYouMean(code, Explanations.codes())
                     .map(text -> "; " + text.replace("`", "\""))
-                    .orElse("; 'stackctl explain' lists all");
-            throw CommandException.error("no code \"" + code + "\"" + near);
+                    .orElse("; run 'stackctl explain' to list all codes");
+            throw CommandException.error("unknown code \"" + code + "\"" + near);
         }
         context.print(Explanations.of(known.get()));
         return ExitCode.SUCCESS.number();

@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The commit that is checked out where a file lies, read from git's own files: git need not be installed. */
+/**
+ * Finds the commit that is checked out in a file's work tree. It reads Git's files directly, so Git need not be
+ * installed.
+ */
 final class GitRevision {
     private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40}([0-9a-f]{24})?");
 
     private GitRevision() {}
 
-    /** Empty outside of a work tree, before its first commit, and when git's files cannot be read. */
+    /** Returns empty outside a work tree, before the first commit, or if Git's files cannot be read. */
     static Optional<String> of(Path file) {
         for (var folder = file.toAbsolutePath().normalize().getParent(); folder != null; folder = folder.getParent()) {
             var git = folder.resolve(".git");

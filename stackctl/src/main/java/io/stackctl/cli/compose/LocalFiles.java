@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 
-/** The files of this machine, for the compose model. */
+/** Gives the compose model access to the local file system. */
 final class LocalFiles implements Files {
     private final InputStream standardInput;
 

@@ -3,11 +3,11 @@ package io.stackctl.cli.compose;
 import io.stackctl.compose.Reading;
 import picocli.CommandLine.Option;
 
-/** Whether compose files are read as docker reads them. */
+/** The {@code --compat} option, which reads compose files exactly as Docker does. */
 final class ReadingOption {
     @Option(
             names = "--compat",
-            description = "Read the files exactly as docker stack does, without our checks and additions")
+            description = "Read the files exactly as docker stack does, without stackctl's additional checks and features")
     private boolean compat;
 
     Reading chosen() {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The files of a stack and how they are read: the same for {@code deploy} and {@code diff}. */
+/** The options and compose file loading shared by {@code deploy} and {@code diff}. */
 public final class StackInput {
     @Mixin
     private final ComposeFileOption compose = new ComposeFileOption();
@@ -38,12 +38,12 @@ public final class StackInput {
     private final SortedMap<String, Place> places = new TreeMap<>();
     private final List<String> nowHonoured = new ArrayList<>();
 
-    /** For {@code PlainLine}, which is quicker with methods than with fields. */
+    /** Used by {@code PlainLine}, for which reflective method calls are faster than field access. */
     ComposeFileOption compose() {
         return compose;
     }
 
-    /** Lines for the plan, of the files that were read: keys that docker ignores and that have an effect here. */
+    /** Returns notes for the plan about keys that Docker ignores but stackctl applies. */
     public List<String> nowHonoured() {
         return nowHonoured;
     }
@@ -73,7 +73,7 @@ public final class StackInput {
                 conduct);
     }
 
-    /** Where each service stands in the files, by its name there; known once the files are read. */
+    /** Returns each service's location in the files, by short name. Available once the files have been read. */
     public SortedMap<String, Place> places() {
         return places;
     }

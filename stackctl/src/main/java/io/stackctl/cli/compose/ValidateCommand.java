@@ -15,20 +15,20 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl validate}: every mistake of the files, without a cluster. */
+/** {@code stackctl validate}: reports all errors in compose files without a cluster. */
 @Command(
-        description = "Check Compose files without a cluster",
+        description = "Validate compose files without a cluster",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl validate -c docker-compose.yml",
             "  stackctl validate --strict -o json -c docker-compose.yml demo",
             "",
-            "Exit codes: 0 no errors; 1 errors, or warnings with --strict. 'stackctl explain CODE' tells more."
+            "Exit codes: 0 no errors; 1 errors, or warnings with --strict. Run 'stackctl explain CODE' " + "for details on a diagnostic."
         })
 public final class ValidateCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "STACK", arity = "0..1", description = "Name of the stack; without it the file's own")
+    @Parameters(paramLabel = "STACK", arity = "0..1", description = "Name of the stack (default: the name in the compose file)")
     private String stack = "";
 
     @Mixin
@@ -37,13 +37,13 @@ public final class ValidateCommand implements Callable<Integer> {
     @Mixin
     private final ReadingOption reading = new ReadingOption();
 
-    @Option(names = "--strict", description = "Warnings are errors")
+    @Option(names = "--strict", description = "Treat warnings as errors")
     private boolean strict;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
-            description = "Format of the output: text, json or lines (default: text)")
+            description = "Output format: text, json or lines (default: text)")
     private String output = "text";
 
     public ValidateCommand(CommandContext context) {

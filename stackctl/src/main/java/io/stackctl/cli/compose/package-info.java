@@ -1,4 +1,4 @@
-/** Compose files on the command line: how they are named and read, and the commands that only read them. */
+/** The options that select and load compose files, and the commands that work on compose files without a cluster. */
 @NullMarked
 package io.stackctl.cli.compose;
 

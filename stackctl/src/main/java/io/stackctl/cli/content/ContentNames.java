@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Names of secrets and configs that users mistype. */
+/** Suggestions and argument labels for the names of secrets and configs. */
 final class ContentNames {
     private ContentNames() {}
 
-    /** {@code no such secret: db_pasword (did you mean db_password?)}. */
+    /** Returns an error such as {@code no such secret: db_pasword (did you mean db_password?)}. */
     static String missing(ContentKind kind, String name, List<StoredContent> known) {
         var names = known.stream().map(StoredContent::name).toList();
         return "no such " + kind.word() + ": " + name
@@ -20,7 +20,9 @@ final class ContentNames {
                         .orElse("");
     }
 
-    /** Arguments that name what is there are called after its kind, {@code secret rm SECRET}: shells complete them by that. */
+    /**
+     * Labels the arguments with the object kind, as in {@code secret rm SECRET}. Shell completion relies on that label.
+     */
     static void label(CommandSpec command, ContentKind kind) {
         for (var argument : List.copyOf(command.positionalParameters())) {
             command.remove(argument);

@@ -20,30 +20,30 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl secret create} and {@code stackctl config create}. The content is read, and never shown. */
+/** {@code stackctl secret create} and {@code stackctl config create}. The content is never printed. */
 public final class CreateContentCommand implements Callable<Integer> {
     private final CommandContext context;
     private final ContentKind kind;
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "Name in the cluster")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the new secret or config")
     private String name = "";
 
-    @Parameters(index = "1", paramLabel = "file|-", description = "File with the content, or - for stdin")
+    @Parameters(index = "1", paramLabel = "file|-", description = "File to read the content from, or - for stdin")
     private String file = "";
 
     @Option(
             names = {"-l", "--label"},
             paramLabel = "KEY=VALUE",
-            description = "Labels")
+            description = "Labels to set")
     private List<String> labels = new ArrayList<>();
 
-    @Option(names = "--template-driver", paramLabel = "DRIVER", description = "Template driver")
+    @Option(names = "--template-driver", paramLabel = "DRIVER", description = "Template driver for expanding the content; only golang is supported")
     private String templateDriver = "";
 
     @Option(
             names = {"-d", "--driver"},
             paramLabel = "DRIVER",
-            description = "Secret driver; there are none besides the cluster's own store")
+            description = "Secret driver (not supported: secrets are kept in the cluster's own store)")
     private String driver = "";
 
     public CreateContentCommand(CommandContext context, ContentKind kind) {
@@ -54,8 +54,7 @@ public final class CreateContentCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (!driver.isEmpty()) {
-            throw CommandException.error("secret driver " + driver
-                    + " is not available: secrets lie in the cluster's own encrypted store; leave --driver out");
+            throw CommandException.error("secret driver " + driver + " is not available: secrets are kept in the cluster's own encrypted store; omit --driver");
         }
         Bytes content = read();
         int tooLarge = switch (kind) {
@@ -72,14 +71,14 @@ public final class CreateContentCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** One byte more than is allowed is enough to refuse. */
+    /** Reads at most one byte more than any content may have, which is enough to reject it. */
     private Bytes read() throws CommandException {
         boolean standardInput = file.equals("-");
         try (InputStream in = standardInput ? context.terminal().in() : Files.newInputStream(Path.of(file))) {
             return Bytes.of(in.readNBytes(Limits.CONFIG_BYTES));
         } catch (IOException failure) {
             throw CommandException.error(
-                    "cannot read " + (standardInput ? "the standard input" : file) + ": " + FileErrors.reason(failure));
+                    "cannot read " + (standardInput ? "standard input" : file) + ": " + FileErrors.reason(failure));
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl secret rm} and {@code stackctl config rm}. Each name stands for itself. */
+/** {@code stackctl secret rm} and {@code stackctl config rm}. Each object is removed independently. */
 public final class RemoveContentsCommand implements Callable<Integer>, Completed {
     private final CommandContext context;
     private final ContentKind kind;

@@ -7,11 +7,11 @@ import io.stackctl.cli.command.NamedContexts;
 import io.stackctl.cli.listing.ContextRows;
 import java.util.Optional;
 
-/** Client certificates that contexts hold. */
+/** Reads the client certificates stored in contexts. */
 public final class Certificates {
     private Certificates() {}
 
-    /** Empty when there is none, or none that can be read. */
+    /** Returns empty if there is no certificate or it cannot be read. */
     static Optional<ClientCertificate> of(HostAddress.Tcp host) {
         try {
             return host.certificate().isPresent()

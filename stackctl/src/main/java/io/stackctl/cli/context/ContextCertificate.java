@@ -19,19 +19,19 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The client certificate that a context shall hold: one that is there, or one that a manager makes now. */
+/** Obtains a context's client certificate, either from an existing file or newly issued by a manager. */
 public final class ContextCertificate {
     @Option(
             names = "--certificate-from",
             paramLabel = "ADDRESS",
             description =
-                    "Have a client certificate made by this manager, such as ssh://root@manager1; the key is made here")
+                    "Request a client certificate from this manager, e.g. ssh://root@manager1; the private key is " + "generated locally")
     private String from = "";
 
     @Mixin
     private final ValidityOption valid = new ValidityOption();
 
-    /** Refuses flags that do not go together, before anything is asked. */
+    /** Rejects conflicting flags before any request is sent. */
     void check(CommandContext context, Optional<HostAddress> host) throws CommandException {
         boolean file = !context.globals().certificate.isEmpty();
         if (file && !from.isEmpty()) {
@@ -40,7 +40,7 @@ public final class ContextCertificate {
         }
         if ((file || !from.isEmpty())
                 && host.map(address -> !(address instanceof HostAddress.Tcp)).orElse(false)) {
-            throw CommandException.error("a client certificate opens tcp:// hosts, and this is " + host.get());
+            throw CommandException.error("a client certificate applies only to tcp:// hosts, but the host is " + host.get());
         }
     }
 
@@ -56,7 +56,7 @@ public final class ContextCertificate {
         return valid.given();
     }
 
-    /** As text; empty when none was asked for. {@code name}: of the context. */
+    /** Returns the certificate as PEM text; empty if none was requested. {@code name} is the context's name. */
     Optional<String> text(CommandContext context, String name)
             throws CommandException, ClusterException, InterruptedException {
         var file = context.globals().certificate;
@@ -81,7 +81,7 @@ public final class ContextCertificate {
         }
     }
 
-    /** By a manager at the address; the certificate has the user's name and the context's. */
+    /** Requests a certificate from the manager at the address. It is named after the user and the context. */
     static String made(CommandContext context, HostAddress by, String name, Duration life)
             throws ClusterException, InterruptedException {
         try (var client = context.connector().connect(by)) {
@@ -101,6 +101,6 @@ public final class ContextCertificate {
     }
 
     public static String told(Trust.Client client) {
-        return "client certificate " + client.name() + " (" + client.id() + ") holds until " + client.expires();
+        return "client certificate " + client.name() + " (" + client.id() + ") is valid until " + client.expires();
     }
 }

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Another client certificate for a context, over the one that it has and as long as that holds. */
+/** Renews a context's client certificate, authenticating with the current one, which must still be valid. */
 public final class ContextRenewal {
     private final CommandContext context;
 
@@ -19,7 +19,7 @@ public final class ContextRenewal {
         this.context = context;
     }
 
-    /** The old one is revoked once the other is kept. {@code after}: the context as it is to be. */
+    /** Revokes the old certificate once the new one is saved. {@code after} is the updated context. */
     void run(NamedContext before, NamedContext after, Duration life)
             throws CommandException, ClusterException, InterruptedException {
         if (!(before.host() instanceof HostAddress.Tcp tcp) || tcp.certificate().isEmpty()) {
@@ -40,12 +40,13 @@ public final class ContextRenewal {
         context.contexts().replace(after, Optional.of(made));
     }
 
-    /** A context, and the certificate that it is to have. */
+    /** A context and the certificate to request for it. */
     public record Outliving(NamedContext named, CertificateClient.Wish wish) {}
 
     /**
-     * Over a change of the root, with whose end the certificates of before end: the context that is used gets another, until the
-     * same time. Empty where the tool calls without one, or with one that is no context's.
+     * Prepares a replacement for the active context's certificate, which a root CA rotation will invalidate. The
+     * replacement expires at the same time. Empty if the CLI uses no certificate, or one that does not belong to a
+     * context.
      */
     public Optional<Outliving> outliving() throws CommandException, ClusterException {
         var name = context.globals().certificate.isEmpty() ? context.named() : Optional.<String>empty();
@@ -61,7 +62,10 @@ public final class ContextRenewal {
         return Optional.of(new Outliving(named, ContextCertificate.wish(context, named.name(), life)));
     }
 
-    /** Keeps what came with the rotation. A daemon that does not know of it is asked once more; false when that is too late. */
+    /**
+     * Saves the certificate issued with the rotation. If the daemon is too old to issue one that way, requests it
+     * separately, and returns false if that is too late.
+     */
     public boolean outlive(Outliving context, Optional<CertificateClient.Issued> issued)
             throws CommandException, InterruptedException {
         var named = context.named();
@@ -74,8 +78,7 @@ public final class ContextRenewal {
             this.context.tell(ContextCertificate.told(issued.get().client()));
             return true;
         } catch (ClusterException failure) {
-            this.context.tell("the client certificate of context " + named.name()
-                    + " ends with the rotation, and could not be replaced: " + failure.getMessage());
+            this.context.tell("the client certificate of context " + named.name() + " becomes invalid with the rotation and could not be replaced: " + failure.getMessage());
             return false;
         }
     }

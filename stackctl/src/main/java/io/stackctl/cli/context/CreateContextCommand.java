@@ -13,9 +13,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl context create}: the host is the one of {@code --host}. */
+/** {@code stackctl context create}. The context's host comes from {@code --host}. */
 @Command(
-        description = "Create a context: a name for the cluster that --host reaches",
+        description = "Create a context: a named connection to the cluster given by --host",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl context create production --host ssh://root@manager1",
@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl context create production --host tcp://manager1:2377 --certificate ci.pem",
             "  stackctl context use production",
             "",
-            "The context is a file in $STACKCTL_CONFIG (default: $XDG_CONFIG_HOME/stackctl, or ~/.config/stackctl), with the",
-            "client certificate and its key beside it, which only the owner may read."
+            "The context is stored as a file in $STACKCTL_CONFIG (default: $XDG_CONFIG_HOME/stackctl, or " + "~/.config/stackctl).",
+            "Its client certificate and key are stored next to it, readable only by the owner."
         })
 public final class CreateContextCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -47,7 +47,7 @@ public final class CreateContextCommand implements Callable<Integer> {
         NamedContexts.check(name);
         if (context.globals().host.isEmpty()) {
             throw CommandException.error(
-                    "name the host of the context: --host ssh://[USER@]HOST, tcp://HOST or unix:///PATH");
+                    "specify the context's host: --host ssh://[USER@]HOST, tcp://HOST or unix:///PATH");
         }
         var host = GlobalOptions.parsed(context.globals().host);
         context.contexts().checkFree(name);
@@ -55,8 +55,7 @@ public final class CreateContextCommand implements Callable<Integer> {
         var text = certificate.text(context, name);
         if (host instanceof HostAddress.Tcp && text.isEmpty()) {
             throw CommandException.error(
-                    "a tcp:// host needs a client certificate: --certificate-from ssh://[USER@]HOST"
-                            + " has a manager make one, --certificate FILE takes one that is there");
+                    "a tcp:// host needs a client certificate: request one from a manager with --certificate-from " + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
         }
         context.contexts().create(new NamedContexts.NamedContext(name, description, host), text);
         context.printLine(name);

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 public final class InspectContextsCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "0..*", paramLabel = "CONTEXT", description = "Names of contexts (default: the current one)")
+    @Parameters(arity = "0..*", paramLabel = "CONTEXT", description = "Context names (default: the current context)")
     private List<String> names = new ArrayList<>();
 
     @Mixin

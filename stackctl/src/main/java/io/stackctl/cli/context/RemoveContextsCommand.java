@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 public final class RemoveContextsCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "CONTEXT", description = "Names of contexts")
+    @Parameters(arity = "1..*", paramLabel = "CONTEXT", description = "Context names")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -45,8 +45,7 @@ public final class RemoveContextsCommand implements Callable<Integer> {
             var certificate = certificate(contexts, name);
             contexts.remove(name);
             certificate.ifPresent(
-                    own -> context.tell("Its client certificate " + own.id() + " is deleted here, and holds" + " until "
-                            + own.expires() + "; stackctl swarm client rm revokes it."));
+                    own -> context.tell("The local copy of client certificate " + own.id() + " was deleted, but the certificate is valid until " + own.expires() + "; revoke it with stackctl swarm client rm."));
             if (inUse) {
                 contexts.use(NamedContexts.DEFAULT);
             }
@@ -55,7 +54,7 @@ public final class RemoveContextsCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** Empty when it has none that can be read, or none that holds. */
+    /** Returns empty if the context has no readable, valid certificate. */
     private Optional<ClientCertificate> certificate(NamedContexts contexts, String name) {
         try {
             return contexts.exists(name) && contexts.host(name) instanceof HostAddress.Tcp tcp

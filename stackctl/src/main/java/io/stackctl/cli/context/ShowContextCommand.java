@@ -20,7 +20,7 @@ public final class ShowContextCommand implements Callable<Integer> {
         this.context = context;
     }
 
-    /** A host that was named wins over any context; docker calls that the default one as well. */
+    /** An explicit host overrides any context; like Docker, this then reports the default context. */
     static String shown(CommandContext context) throws CommandException {
         var globals = context.globals();
         if (!globals.context.isEmpty()) {

@@ -16,14 +16,14 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl context update}. */
 @Command(
-        description = "Update a context: its host, its description, or its client certificate",
+        description = "Update a context's host, description or client certificate",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl context update production --renew",
             "  stackctl context update production --certificate-from ssh://root@manager1",
             "  stackctl context update production --host tcp://manager2:2377",
             "",
-            "--renew makes another certificate over the present one, as long as that holds, and revokes it then."
+            "--renew authenticates with the current certificate, which must still be valid, obtains a new " + "one, and revokes the old one."
         })
 public final class UpdateContextCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -34,7 +34,7 @@ public final class UpdateContextCommand implements Callable<Integer> {
     @Option(names = "--description", paramLabel = "TEXT", description = "Description of the context")
     private Optional<String> description = Optional.empty();
 
-    @Option(names = "--renew", description = "Have the manager of the context make another client certificate")
+    @Option(names = "--renew", description = "Request a new client certificate from the context's manager")
     private boolean renew;
 
     @Mixin
@@ -53,7 +53,7 @@ public final class UpdateContextCommand implements Callable<Integer> {
         var host = given.isEmpty() ? before.host() : GlobalOptions.parsed(given);
         certificate.check(context, Optional.of(host));
         if (renew && (certificate.asks() || !context.globals().certificate.isEmpty())) {
-            throw CommandException.error("--renew makes a certificate by itself; leave the other flags out");
+            throw CommandException.error("--renew cannot be combined with --certificate or --certificate-from");
         }
         var after = new NamedContext(name, description.orElse(before.description()), host);
         if (renew) {
@@ -61,8 +61,7 @@ public final class UpdateContextCommand implements Callable<Integer> {
         } else {
             var text = certificate.text(context, name);
             if (host instanceof HostAddress.Tcp && text.isEmpty() && !hasCertificate(before)) {
-                throw CommandException.error("a tcp:// host needs a client certificate: --certificate-from"
-                        + " ssh://[USER@]HOST has a manager make one, --certificate FILE takes one that is there");
+                throw CommandException.error("a tcp:// host needs a client certificate: request one from a manager with --certificate-from " + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
             }
             contexts.replace(after, text);
         }

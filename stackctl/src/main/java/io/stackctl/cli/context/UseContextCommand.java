@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl context use}. */
 @Command(
-        description = "Set the context of the commands to come",
+        description = "Set the current context for subsequent commands",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl context use production", "  stackctl context use default"})
 public final class UseContextCommand implements Callable<Integer> {

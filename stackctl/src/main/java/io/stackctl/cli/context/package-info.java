@@ -1,4 +1,4 @@
-/** Contexts: named clusters that the tool can speak to, with their certificates. */
+/** Commands for contexts: named cluster connections and their client certificates. */
 @NullMarked
 package io.stackctl.cli.context;
 

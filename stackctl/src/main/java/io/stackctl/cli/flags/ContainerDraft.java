@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a task runs, while that is being edited. */
+/** A mutable container spec that flags edit. */
 final class ContainerDraft {
     private static final Comparator<FileReference> FILES =
             Comparator.comparing(FileReference::name).thenComparing(FileReference::target);
@@ -64,7 +64,7 @@ final class ContainerDraft {
         logOptions = new TreeMap<>(spec.logDriver().map(LogDriver::options).orElse(new TreeMap<>()));
     }
 
-    /** {@code NAME=value}, or {@code NAME} alone to take it away; the later of two wins. */
+    /** Sets {@code NAME=value}; a bare {@code NAME} unsets the variable. The last setting wins. */
     void variable(String text) {
         int equals = text.indexOf('=');
         environment.put(equals < 0 ? text : text.substring(0, equals), text);
@@ -100,7 +100,7 @@ final class ContainerDraft {
                 before.pull());
     }
 
-    /** Those that stay keep their order, so that an edit of something else replaces no task. */
+    /** Existing mounts keep their order, so that an unrelated edit does not replace tasks. */
     private List<MountSpec> mounts() {
         var all = new ArrayList<MountSpec>();
         before.mounts().stream()

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The long form of a flag: fields with commas between them, {@code type=bind,source=/a,target=/b,readonly}. A field in
- * double quotes may hold commas; two quotes in it stand for one.
+ * Parses the comma-separated long syntax of a flag: {@code type=bind,source=/a,target=/b,readonly}. A double-quoted
+ * field may contain commas, and a doubled quote inside it is a literal quote.
  */
 final class Csv {
     private final SequencedMap<String, List<String>> fields = new LinkedHashMap<>();
@@ -50,13 +50,13 @@ final class Csv {
             }
         }
         if (quoted) {
-            throw new FlagException("a quote is not closed");
+            throw new FlagException("unterminated quote");
         }
         fields.add(field.toString());
         return fields;
     }
 
-    /** Takes the field under any of these names out. */
+    /** Removes and returns the field that has any of these names. */
     Optional<String> take(String... names) {
         for (var name : names) {
             var values = fields.remove(name);
@@ -77,7 +77,7 @@ final class Csv {
         return values == null ? List.of() : values;
     }
 
-    /** All {@code name=key=value} fields. */
+    /** Removes and returns all {@code name=key=value} fields. */
     SortedMap<String, String> takePairs(String name) throws FlagException {
         var pairs = new TreeMap<String, String>();
         for (var text : takeAll(name)) {
@@ -87,10 +87,10 @@ final class Csv {
         return pairs;
     }
 
-    /** Whatever was not taken is a mistake. */
+    /** Fails if any field has not been consumed. */
     void end(String known) throws FlagException {
         if (!fields.isEmpty()) {
-            throw new FlagException("unexpected key '" + fields.firstEntry().getKey() + "'; there are " + known);
+            throw new FlagException("unexpected key '" + fields.firstEntry().getKey() + "'; valid keys are " + known);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a container finds in its file system: mounts, secrets, configs. */
+/** The flags for mounts, secrets and configs. */
 final class FileFlags {
     private static final int OCTAL = 8;
     private static final int READABLE = 0444;
@@ -17,13 +17,13 @@ final class FileFlags {
                 new Pair(
                         "mount",
                         "MOUNT",
-                        "file system mounts",
+                        "filesystem mounts",
                         (draft, value) -> {
                             var mount = MountFlag.parse(value);
                             draft.container.mounts.put(mount.target(), mount);
                         },
                         "TARGET",
-                        (draft, target) -> draft.container.mounts.remove(target)),
+                        (draft, target) -> draft.container.mounts.remove(target)).withExample("type=volume,source=data,target=/data"),
                 files("secret", draft -> draft.container.secrets),
                 files("config", draft -> draft.container.configs));
     }
@@ -32,17 +32,17 @@ final class FileFlags {
         return new Pair(
                 kind,
                 kind.toUpperCase(java.util.Locale.ROOT),
-                kind + "s to expose to the service",
+                kind + "s exposed to the service",
                 (draft, value) -> {
                     var file = file(value);
                     list.apply(draft).removeIf(other -> other.target().equals(file.target()));
                     list.apply(draft).add(file);
                 },
                 "NAME",
-                (draft, name) -> list.apply(draft).removeIf(file -> file.name().equals(name)));
+                (draft, name) -> list.apply(draft).removeIf(file -> file.name().equals(name))).withExample("NAME or source=NAME,target=PATH,mode=0440");
     }
 
-    /** A name, or {@code source=...,target=...,uid=...,gid=...,mode=0440}. */
+    /** Parses a name, or {@code source=...,target=...,uid=...,gid=...,mode=0440}. */
     private static FileReference file(String text) throws FlagException {
         if (!text.contains("=")) {
             return new FileReference(text, Optional.empty(), text, "0", "0", READABLE);
@@ -60,7 +60,7 @@ final class FileFlags {
 
     static int mode(String text) throws FlagException {
         if (!text.matches("[0-7]{1,5}")) {
-            throw new FlagException("invalid mode specified: write it in octal, such as 0440");
+            throw new FlagException("invalid mode specified: expected an octal number, such as 0440");
         }
         return Integer.parseInt(text, OCTAL);
     }

@@ -3,28 +3,28 @@ package io.stackctl.cli.flags;
 import java.util.List;
 
 /**
- * One flag: how it is called, and what it does.
+ * A service flag: its names, its help text and its effect.
  *
- * @param names the long one first
- * @param label of its value, for the help; empty for a switch
+ * @param names the flag's names, long name first
+ * @param label the value's placeholder in help; empty for a boolean flag
  */
 public record Flag(List<String> names, Kind kind, String label, String description, Edit edit) {
-    /** How often a flag counts. */
+    /** How a flag's values are interpreted. */
     public enum Kind {
-        /** It is on, or with {@code =false} off. */
+        /** A boolean flag, which {@code =false} turns off. */
         SWITCH,
-        /** The last value counts. */
+        /** The last value wins. */
         SINGLE,
-        /** All values count. */
+        /** Every value is applied. */
         LIST
     }
 
-    /** What one value of a flag does to a service. */
+    /** Applies one value of a flag to a service. */
     interface Edit {
         void apply(ServiceDraft draft, String value) throws FlagException;
     }
 
-    /** What a switch does. */
+    /** Applies a boolean flag to a service. */
     interface Switch {
         void apply(ServiceDraft draft, boolean on) throws FlagException;
     }

@@ -2,7 +2,7 @@ package io.stackctl.cli.flags;
 
 import java.io.Serial;
 
-/** A flag has a value that it cannot have. The message says what is wrong with it, and what to write instead. */
+/** An invalid flag value. The message says what is wrong and what is expected. */
 public final class FlagException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;

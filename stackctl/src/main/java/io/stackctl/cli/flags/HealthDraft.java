@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A health check that is being edited. */
+/** A mutable health check that flags edit. */
 final class HealthDraft {
     List<String> test = List.of();
     Optional<Duration> interval = Optional.empty();
@@ -31,7 +31,7 @@ final class HealthDraft {
         switchedOff = true;
     }
 
-    /** Any other flag switches a check on that an earlier command switched off; the same command may not do both. */
+    /** Re-enables a health check that an earlier command disabled. One command cannot both disable and configure it. */
     HealthDraft on() throws FlagException {
         if (switchedOff) {
             throw new FlagException("--no-healthcheck conflicts with --health-* options");

@@ -6,7 +6,7 @@ import static io.stackctl.cli.flags.Flag.toggle;
 import java.util.List;
 import java.util.Optional;
 
-/** The health check. */
+/** The health check flags. */
 final class HealthFlags {
     private HealthFlags() {}
 
@@ -26,28 +26,28 @@ final class HealthFlags {
                 single(
                         "--health-interval",
                         "DURATION",
-                        "Time between running the check",
+                        "Time between health checks (ms|s|m|h)",
                         (draft, value) -> draft.container.health.on().interval = Optional.of(Values.interval(value))),
                 single(
                         "--health-timeout",
                         "DURATION",
-                        "Maximum time to allow one check to run",
+                        "Maximum time to allow one health check to run (ms|s|m|h)",
                         (draft, value) -> draft.container.health.on().timeout = Optional.of(Values.interval(value))),
                 single(
                         "--health-retries",
                         "N",
-                        "Consecutive failures needed to report unhealthy",
+                        "Consecutive health check failures needed to report unhealthy",
                         (draft, value) -> draft.container.health.on().retries = Optional.of(Values.count(value))),
                 single(
                         "--health-start-period",
                         "DURATION",
-                        "Start period for the container to initialize before failures count",
+                        "Time for the container to initialize before health check failures count (ms|s|m|h)",
                         (draft, value) ->
                                 draft.container.health.on().startPeriod = Optional.of(Values.interval(value))),
                 single(
                         "--health-start-interval",
                         "DURATION",
-                        "Time between running the check during the start period",
+                        "Time between health checks during the start period (ms|s|m|h)",
                         (draft, value) ->
                                 draft.container.health.on().startInterval = Optional.of(Values.interval(value))));
     }

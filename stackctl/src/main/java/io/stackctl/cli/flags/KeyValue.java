@@ -1,6 +1,6 @@
 package io.stackctl.cli.flags;
 
-/** A {@code key=value} text; without an equals sign the value is empty. */
+/** A {@code key=value} pair; without an equals sign, the value is empty. */
 record KeyValue(String key, String value) {
     static KeyValue of(String text) throws FlagException {
         int equals = text.indexOf('=');
@@ -8,15 +8,15 @@ record KeyValue(String key, String value) {
                 ? new KeyValue(text, "")
                 : new KeyValue(text.substring(0, equals), text.substring(equals + 1));
         if (pair.key().isEmpty()) {
-            throw new FlagException("write key=value");
+            throw new FlagException("expected key=value");
         }
         return pair;
     }
 
-    /** One with a value. */
+    /** Like {@link #of}, but requires the equals sign. */
     static KeyValue whole(String text) throws FlagException {
         if (text.indexOf('=') < 0) {
-            throw new FlagException("write key=value");
+            throw new FlagException("expected key=value");
         }
         return of(text);
     }

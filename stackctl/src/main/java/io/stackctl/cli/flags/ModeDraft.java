@@ -3,7 +3,7 @@ package io.stackctl.cli.flags;
 import io.stackctl.spec.Mode;
 import java.util.Optional;
 
-/** How many tasks there shall be, while the flags say one thing after the other. */
+/** A mutable service mode and replica count that flags edit. */
 final class ModeDraft {
     private static final String REPLICAS = "replicas can only be used with replicated or replicated-job mode";
 
@@ -17,7 +17,7 @@ final class ModeDraft {
         kind = word(mode);
     }
 
-    /** As the flag writes it. */
+    /** Returns the mode as written in {@code --mode}. */
     static String word(Mode mode) {
         return switch (mode) {
             case Mode.Replicated _ -> "replicated";
@@ -39,7 +39,7 @@ final class ModeDraft {
             }
             case "global" -> each(new Mode.Global());
             case "global-job" -> each(new Mode.GlobalJob());
-            default -> throw new FlagException("it is one of replicated, global, replicated-job, global-job");
+            default -> throw new FlagException("must be one of replicated, global, replicated-job, global-job");
         };
     }
 
@@ -58,7 +58,10 @@ final class ModeDraft {
         };
     }
 
-    /** As many as before if the flags do not say, and all of them for a job whose number they change. */
+    /**
+     * The default concurrency of a job: unchanged if its number of completions is unchanged, otherwise all tasks at
+     * once.
+     */
     private int atOnce(int completions) {
         return before instanceof Mode.ReplicatedJob(int several, int all) && all == completions ? several : completions;
     }

@@ -4,7 +4,7 @@ import io.stackctl.spec.MountSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** A mount: {@code type=volume,source=data,target=/data,readonly}. */
+/** Parses a mount: {@code type=volume,source=data,target=/data,readonly}. */
 final class MountFlag {
     private static final List<String> PROPAGATIONS =
             List.of("rprivate", "private", "rshared", "shared", "rslave", "slave");
@@ -37,9 +37,9 @@ final class MountFlag {
             case "tmpfs" -> flag.tmpfs();
             case "npipe" -> new MountSpec.NamedPipe(flag.required(), flag.target, flag.readOnly);
             default ->
-                throw new FlagException("invalid mount type " + type + ": it is one of bind, volume, tmpfs, npipe");
+                throw new FlagException("invalid mount type " + type + ": must be one of bind, volume, tmpfs, npipe");
         };
-        fields.end(KNOWN + "; some are for one type only");
+        fields.end(KNOWN + "; some apply to only one mount type");
         return mount;
     }
 
@@ -54,7 +54,7 @@ final class MountFlag {
         }
         var propagation = fields.take("bind-propagation");
         if (propagation.isPresent() && !PROPAGATIONS.contains(propagation.get())) {
-            throw new FlagException("invalid propagation: it is one of " + String.join(", ", PROPAGATIONS));
+            throw new FlagException("invalid propagation: must be one of " + String.join(", ", PROPAGATIONS));
         }
         return new MountSpec.Bind(path, target, readOnly, propagation, fields.takeFlag("bind-create-src"));
     }
@@ -76,7 +76,7 @@ final class MountFlag {
 
     private MountSpec tmpfs() throws FlagException {
         if (source.isPresent()) {
-            throw new FlagException("a tmpfs mount has no source");
+            throw new FlagException("a tmpfs mount cannot have a source");
         }
         var size = fields.take("tmpfs-size");
         var mode = fields.take("tmpfs-mode");

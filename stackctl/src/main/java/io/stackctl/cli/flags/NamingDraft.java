@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How a container names itself and finds others, while that is being edited. */
+/** A container's mutable hostname, hosts entries and DNS settings, which flags edit. */
 final class NamingDraft {
     Optional<String> hostname;
     final Optional<String> domain;

@@ -4,7 +4,7 @@ import io.stackctl.spec.Naming;
 import java.util.List;
 import java.util.function.Function;
 
-/** Names by which a container finds others. */
+/** The flags for DNS settings and hosts entries. */
 final class NamingFlags {
     private NamingFlags() {}
 
@@ -45,7 +45,7 @@ final class NamingFlags {
     private static Naming.Host host(String text) throws FlagException {
         int sign = text.indexOf('=') > 0 ? text.indexOf('=') : text.indexOf(':');
         if (sign < 1 || sign == text.length() - 1) {
-            throw new FlagException("bad format for add-host: write name:address");
+            throw new FlagException("bad format for add-host: expected name:address");
         }
         return new Naming.Host(text.substring(0, sign), text.substring(sign + 1));
     }

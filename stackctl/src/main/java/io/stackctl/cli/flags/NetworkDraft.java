@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The flags of {@code network create} that are more than a word, as parts of a network's spec. */
+/** Converts the structured flags of {@code network create} into parts of a network spec. */
 public final class NetworkDraft {
     private NetworkDraft() {}
 
-    /** {@code key=value}, or a key alone. */
+    /** Parses {@code key=value} pairs or bare keys. */
     public static SortedMap<String, String> pairs(List<String> flags) throws FlagException {
         var pairs = new TreeMap<String, String>();
         for (var flag : flags) {
@@ -23,28 +23,27 @@ public final class NetworkDraft {
         return pairs;
     }
 
-    /** Options of the driver; those that would have no effect are refused. */
+    /** Parses driver options, rejecting those that would have no effect. */
     public static SortedMap<String, String> options(List<String> flags) throws FlagException {
         var options = pairs(flags);
         for (var name : options.keySet()) {
             switch (name) {
                 case "com.docker.network.driver.overlay.vxlanid_list", "com.docker.network.bridge.name" ->
-                    throw new FlagException("--opt " + name + " cannot be chosen: the cluster does that; leave it out");
+                    throw new FlagException("--opt " + name + " is not supported: the cluster assigns this value; remove the option");
                 default -> {}
             }
         }
         return options;
     }
 
-    /** Empty: the cluster chooses the addresses. */
+    /** Returns an empty list if the cluster should choose the subnet. */
     public static List<NetworkSpec.Pool> pools(List<String> subnets, List<String> gateways, List<String> ranges)
             throws FlagException {
         if (subnets.size() < ranges.size() || subnets.size() < gateways.size()) {
             throw new FlagException("every ip-range or gateway must have a corresponding subnet");
         }
         if (subnets.size() > 1) {
-            throw new FlagException("a network has one subnet here: leave out --subnet "
-                    + String.join(", ", subnets.subList(1, subnets.size())));
+            throw new FlagException("a network can have only one IPv4 subnet: remove --subnet " + String.join(", ", subnets.subList(1, subnets.size())));
         }
         if (subnets.isEmpty()) {
             return List.of();
@@ -55,7 +54,7 @@ public final class NetworkDraft {
         return List.of(new NetworkSpec.Pool(subnet(subnets.getFirst()), gateway, range));
     }
 
-    /** Those that are not of IPv6. */
+    /** Returns the subnets that are not IPv6. */
     public static List<String> ofIpv4(List<String> subnets) {
         return subnets.stream().filter(subnet -> !isIpv6(subnet)).toList();
     }
@@ -64,31 +63,27 @@ public final class NetworkDraft {
         return subnet.contains(":");
     }
 
-    /** {@code wanted}: the user asked for IPv6 addresses. */
+    /** {@code wanted} is true if the user passed {@code --ipv6}. */
     public static Optional<NetworkSpec.Ipv6Pool> ipv6(boolean wanted, List<String> subnets) throws FlagException {
         var own = subnets.stream().filter(NetworkDraft::isIpv6).toList();
         if (!own.isEmpty() && !wanted) {
-            throw new FlagException("--subnet " + own.getFirst() + " needs --ipv6");
+            throw new FlagException("--subnet " + own.getFirst() + " requires --ipv6");
         }
         if (own.size() > 1) {
-            throw new FlagException("a network has one IPv6 subnet here: leave out --subnet "
-                    + String.join(", ", own.subList(1, own.size())));
+            throw new FlagException("a network can have only one IPv6 subnet: remove --subnet " + String.join(", ", own.subList(1, own.size())));
         }
         if (own.isEmpty()) {
             return wanted ? Optional.of(NetworkSpec.Ipv6Pool.ANY) : Optional.empty();
         }
         var text = own.getFirst();
         var subnet = Ipv6Subnet.parse(text)
-                .orElseThrow(() -> new FlagException("invalid subnet " + text + ": write it as fd00:1:2:3::/64"));
+                .orElseThrow(() -> new FlagException("invalid subnet " + text + ": expected a subnet such as fd00:1:2:3::/64"));
         return Optional.of(new NetworkSpec.Ipv6Pool(Optional.of(subnet)));
     }
 
     private static Subnet subnet(String text) throws FlagException {
         var subnet = Subnet.parse(text)
-                .orElseThrow(() -> new FlagException("invalid subnet " + text + ": "
-                        + (isIpv6(text)
-                                ? "IPv6 addresses follow from those of IPv4, so leave it out"
-                                : "write it as 10.70.0.0/24")));
+                .orElseThrow(() -> new FlagException("invalid subnet " + text + ": " + (isIpv6(text) ? "IPv6 addresses are derived from the IPv4 addresses, so omit this value" : "expected a subnet such as 10.70.0.0/24")));
         if (!subnet.toString().equals(text)) {
             throw new FlagException("invalid subnet " + text + ": it should be " + subnet);
         }
@@ -97,9 +92,6 @@ public final class NetworkDraft {
 
     private static Ipv4Address gateway(String text) throws FlagException {
         return Ipv4Address.parse(text)
-                .orElseThrow(() -> new FlagException("invalid gateway " + text + ": "
-                        + (isIpv6(text)
-                                ? "IPv6 addresses follow from those of IPv4, so leave it out"
-                                : "write an IPv4 address of the subnet")));
+                .orElseThrow(() -> new FlagException("invalid gateway " + text + ": " + (isIpv6(text) ? "IPv6 addresses are derived from the IPv4 addresses, so omit this value" : "expected an IPv4 address in the subnet")));
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Networks, published ports and the name that leads to the tasks. */
+/** The flags for networks, published ports, the hostname and the endpoint mode. */
 final class NetworkFlags {
     private NetworkFlags() {}
 
@@ -29,7 +29,7 @@ final class NetworkFlags {
                 single(
                         "--endpoint-mode",
                         "MODE",
-                        "Endpoint mode: vip or dnsrr (default vip)",
+                        "Endpoint mode: vip (virtual IP) or dnsrr (DNS round robin) (default: vip)",
                         (draft, value) -> draft.endpointMode = Values.word(value, List.of(EndpointMode.values()))));
     }
 
@@ -42,13 +42,12 @@ final class NetworkFlags {
                         (draft, value) -> {
                             var network = attachment(value);
                             if (network.network().equals(NetworkSpec.INGRESS)) {
-                                throw new FlagException("a service cannot be attached to the ingress network by name:"
-                                        + " its published ports are on it by themselves");
+                                throw new FlagException("a service cannot be attached to the ingress network explicitly: its published ports use that " + "network automatically");
                             }
                             draft.networks.put(network.network(), network);
                         },
                         "NETWORK",
-                        (draft, name) -> draft.networks.remove(name)),
+                        (draft, name) -> draft.networks.remove(name)).withExample("backend or name=backend,alias=api"),
                 new Pair(
                         "publish",
                         "-p",
@@ -63,16 +62,16 @@ final class NetworkFlags {
                                     .map(NetworkFlags::target)
                                     .collect(Collectors.toSet());
                             draft.ports.removeIf(port -> gone.contains(target(port)));
-                        }));
+                        }).withExample("8080:80 or published=8080,target=80,mode=host"));
     }
 
-    /** A name, or {@code name=...,alias=...,driver-opt=key=value}. */
+    /** Parses a name, or {@code name=...,alias=...,driver-opt=key=value}. */
     private static NetworkAttachment attachment(String text) throws FlagException {
         if (!text.contains("=")) {
             return new NetworkAttachment(text, List.of(), Immutable.emptyMap(), Optional.empty());
         }
         var fields = Csv.parse(text);
-        var name = fields.take("name").orElseThrow(() -> new FlagException("the network has no name: add name=..."));
+        var name = fields.take("name").orElseThrow(() -> new FlagException("network name is required: add name=..."));
         var aliases = fields.takeAll("alias");
         var options = fields.takePairs("driver-opt");
         fields.end("name, alias, driver-opt");

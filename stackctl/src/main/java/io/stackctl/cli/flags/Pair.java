@@ -3,27 +3,40 @@ package io.stackctl.cli.flags;
 import java.util.List;
 
 /**
- * A list that {@code create} fills with one flag, and that {@code update} changes with two: {@code --env}, and
- * {@code --env-add} and {@code --env-rm}. What is removed is looked for before anything is added.
+ * A list-valued setting that {@code create} sets with one flag ({@code --env}) and {@code update} changes with two
+ * ({@code --env-add} and {@code --env-rm}). Removals are applied before additions.
  *
- * @param name without dashes
- * @param shortName of the flag of {@code create}, or empty
- * @param what is in the list, for the help
+ * @param name the flag's name, without dashes
+ * @param shortName the short name of the {@code create} flag, or empty
+ * @param what the list's contents, as a plural noun for help
+ * @param example a sample value for help, or empty
  */
-record Pair(String name, String shortName, String label, String what, Flag.Edit add, String removed, Flag.Edit remove) {
+record Pair(String name, String shortName, String label, String what, Flag.Edit add, String removed, Flag.Edit remove, String example) {
+    Pair(String name, String shortName, String label, String what, Flag.Edit add, String removed, Flag.Edit remove) {
+        this(name, shortName, label, what, add, removed, remove, "");
+    }
+
     Pair(String name, String label, String what, Flag.Edit add, String removed, Flag.Edit remove) {
         this(name, "", label, what, add, removed, remove);
     }
 
+    Pair withExample(String value) {
+        return new Pair(name, shortName, label, what, add, removed, remove, value);
+    }
+
     Flag create() {
-        var flag = Flag.list("--" + name, label, capital(what), add);
+        var flag = Flag.list("--" + name, label, capital(whatWithExample()), add);
         return shortName.isEmpty() ? flag : flag.alias(shortName);
     }
 
     List<Flag> update() {
         return List.of(
-                Flag.list("--" + name + "-rm", removed, "Remove: " + what, remove),
-                Flag.list("--" + name + "-add", label, "Add or update: " + what, add));
+                Flag.list("--" + name + "-rm", removed, "Remove " + what, remove),
+                Flag.list("--" + name + "-add", label, "Add or update " + whatWithExample(), add));
+    }
+
+    private String whatWithExample() {
+        return example.isEmpty() ? what : what + ", e.g. " + example;
     }
 
     private static String capital(String text) {

@@ -4,7 +4,7 @@ import io.stackctl.spec.Constraint;
 import java.util.Comparator;
 import java.util.List;
 
-/** Where tasks may run, and how they spread. */
+/** The flags for placement constraints and preferences. */
 final class PlacementFlags {
     private PlacementFlags() {}
 
@@ -22,21 +22,21 @@ final class PlacementFlags {
                             }
                         },
                         "CONSTRAINT",
-                        (draft, value) -> draft.constraints.remove(constraint(value))),
+                        (draft, value) -> draft.constraints.remove(constraint(value))).withExample("node.labels.zone==a"),
                 new Pair(
                         "placement-pref",
                         "PREFERENCE",
                         "placement preferences",
                         (draft, value) -> draft.preferences.add(spread(value)),
                         "PREFERENCE",
-                        (draft, value) -> draft.preferences.remove(spread(value))));
+                        (draft, value) -> draft.preferences.remove(spread(value))).withExample("spread=node.labels.zone"));
     }
 
     private static Constraint constraint(String text) throws FlagException {
         return switch (Constraint.parse(text)) {
             case Constraint.Parsed.Valid(var constraint) -> constraint;
             case Constraint.Parsed.Invalid(var why) ->
-                throw new FlagException(why + "; write one such as node.labels.zone==a");
+                throw new FlagException(why + "; expected a constraint such as node.labels.zone==a");
         };
     }
 
@@ -44,7 +44,7 @@ final class PlacementFlags {
         var preference = KeyValue.of(text);
         if (!preference.key().equals("spread") || preference.value().isEmpty()) {
             throw new FlagException(
-                    "unsupported placement preference (only spread is supported): write" + " spread=node.labels.zone");
+                    "unsupported placement preference (only spread is supported): expected a value such as " + "spread=node.labels.zone");
         }
         return preference.value();
     }

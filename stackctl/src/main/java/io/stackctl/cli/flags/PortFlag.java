@@ -5,7 +5,7 @@ import io.stackctl.spec.PortSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** A published port: {@code 8080:80/tcp}, or {@code published=8080,target=80,protocol=tcp,mode=host}. */
+/** Parses a published port: {@code 8080:80/tcp}, or {@code published=8080,target=80,protocol=tcp,mode=host}. */
 final class PortFlag {
     private static final int LARGEST = 65_535;
 
@@ -18,7 +18,7 @@ final class PortFlag {
     private static List<PortSpec> shortForm(String text) throws FlagException {
         return switch (PortSyntax.parse(text)) {
             case PortSyntax.Invalid(var reason) ->
-                throw new FlagException(reason.replace('`', '\'') + "; write [published:]target[/protocol]");
+                throw new FlagException(reason.replace('`', '\'') + "; expected [published:]target[/protocol]");
             case PortSyntax.Parsed(var ports) ->
                 ports.stream().map(PortFlag::ingress).toList();
         };
@@ -64,7 +64,7 @@ final class PortFlag {
 
     private static int number(String field, String text) throws FlagException {
         if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > LARGEST) {
-            throw new FlagException("invalid " + field + " port (" + text + "): it is a number up to 65535");
+            throw new FlagException("invalid " + field + " port (" + text + "): expected a number up to 65535");
         }
         return Integer.parseInt(text);
     }

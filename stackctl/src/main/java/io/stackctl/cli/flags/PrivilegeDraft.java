@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a container may do, while that is being edited. */
+/** A container's mutable privileges, which flags edit. */
 final class PrivilegeDraft {
     private static final String RESET = "CAP_RESET";
 
-    /** What the flags ask for, as they wrote it. */
+    /** The capabilities as given on the command line. */
     final List<String> toAdd = new ArrayList<>();
 
     final List<String> toDrop = new ArrayList<>();
@@ -34,8 +34,8 @@ final class PrivilegeDraft {
     }
 
     /**
-     * As docker counts: dropping what was added before takes it back to the image's own, and dropping it once more drops
-     * it; adding goes the same way. {@code RESET} forgets what was there.
+     * Follows Docker's rules: dropping a previously added capability restores the default, and dropping it again drops
+     * it; adding works the same way in reverse. {@code RESET} clears the previous list.
      */
     private Capabilities capabilities() {
         var asked = Capabilities.of(toAdd, toDrop);

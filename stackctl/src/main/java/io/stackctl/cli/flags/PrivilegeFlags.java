@@ -8,7 +8,7 @@ import io.stackctl.spec.Privileges;
 import java.util.List;
 import java.util.Optional;
 
-/** What a container may do. */
+/** The flags for a container's privileges. */
 final class PrivilegeFlags {
     private static final int LARGEST_SCORE = 1000;
 
@@ -40,7 +40,7 @@ final class PrivilegeFlags {
                         "ISOLATION",
                         "Service container isolation mode",
                         (draft, value) -> draft.container.privileges.isolation = ProcessFlags.text(value)),
-                single("--credential-spec", "SPEC", "Not supported: it is for Windows nodes", (_, _) -> {
+                single("--credential-spec", "SPEC", "Credential spec for Windows nodes (not supported)", (_, _) -> {
                     throw new FlagException("credential specs are for Windows nodes, which are not supported");
                 }));
     }
@@ -69,10 +69,10 @@ final class PrivilegeFlags {
                         (draft, name) -> draft.container.privileges.ulimits.remove(name)));
     }
 
-    /** Zero is what the engine takes by itself. */
+    /** Zero is the engine's default, so it is stored as absent. */
     private static Optional<Integer> score(String text) throws FlagException {
         if (!text.matches("-?\\d{1,4}") || Math.abs(Integer.parseInt(text)) > LARGEST_SCORE) {
-            throw new FlagException("it is a whole number from -1000 to 1000");
+            throw new FlagException("expected a whole number from -1000 to 1000");
         }
         return Optional.of(Integer.parseInt(text)).filter(score -> score != 0);
     }
@@ -82,7 +82,7 @@ final class PrivilegeFlags {
         long soft = bound(parts[0]);
         long hard = parts.length > 1 ? bound(parts[1]) : soft;
         if (hard != -1 && (soft > hard || soft == -1)) {
-            throw new FlagException("the soft limit must not be above the hard one");
+            throw new FlagException("the soft limit must not exceed the hard limit");
         }
         return new Privileges.Ulimit(text.key(), soft, hard);
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The process of a container: image, command, environment, labels. */
+/** The flags for a container's process: image, command, environment and labels. */
 final class ProcessFlags {
     private static final String IMAGE_LABEL = "com.docker.stack.image";
 
@@ -54,7 +54,7 @@ final class ProcessFlags {
                         .alias("-u"),
                 single(
                                 "--workdir",
-                                "FOLDER",
+                                "DIRECTORY",
                                 "Working directory inside the container",
                                 (draft, value) -> draft.container.workingDirectory = text(value))
                         .alias("-w"),
@@ -72,7 +72,7 @@ final class ProcessFlags {
                 single(
                         "--stop-grace-period",
                         "DURATION",
-                        "Time to wait before force killing a container (ns|us|ms|s|m|h) (default 10s)",
+                        "Time to wait before force killing a container (ns|us|ms|s|m|h) (default: 10s)",
                         (draft, value) -> draft.container.stopGrace = Values.duration(value)),
                 single(
                         "--log-driver",
@@ -110,7 +110,7 @@ final class ProcessFlags {
                         (draft, group) -> draft.container.groups.remove(group)));
     }
 
-    /** Which labels of a service are meant. */
+    /** Selects the service labels or the container labels. */
     private interface Labels {
         SortedMap<String, String> of(ServiceDraft draft);
     }
@@ -129,13 +129,13 @@ final class ProcessFlags {
                 (draft, key) -> labels.of(draft).remove(key));
     }
 
-    /** The label of a stack's service says which image its file names; a change by hand is one from that. */
+    /** Also updates the label in which a stack's service records its image as the user wrote it. */
     private static void image(ServiceDraft draft, String text) throws FlagException {
         draft.container.image = reference(text);
         draft.labels.computeIfPresent(IMAGE_LABEL, (_, _) -> text);
     }
 
-    /** With a tag. */
+    /** Returns the reference with a tag. */
     static String reference(String text) throws FlagException {
         return ImageReference.parse(text)
                 .map(ImageReference::withTag)
@@ -144,13 +144,13 @@ final class ProcessFlags {
 
     private static void variable(ServiceDraft draft, String text) throws FlagException {
         if (text.isEmpty() || text.startsWith("=")) {
-            throw new FlagException("invalid environment variable: write NAME=value");
+            throw new FlagException("invalid environment variable: expected NAME=value");
         }
         boolean known = !text.contains("=") && draft.ofUser.containsKey(text);
         draft.container.variable(known ? text + "=" + draft.ofUser.get(text) : text);
     }
 
-    /** A name alone is the user's variable, if there is one. */
+    /** A bare name takes its value from the user's environment, if it is set there. */
     private static void envFile(ServiceDraft draft, String path) throws FlagException {
         switch (EnvFile.parse(read(path))) {
             case EnvFile.Invalid(var line, var reason) ->
@@ -166,15 +166,15 @@ final class ProcessFlags {
         try {
             return Files.readAllBytes(Path.of(path));
         } catch (IOException | InvalidPathException failure) {
-            throw new FlagException("the file cannot be read");
+            throw new FlagException("cannot read the file");
         }
     }
 
     private static List<String> words(String text) throws FlagException {
-        return ShellWords.split(text).orElseThrow(() -> new FlagException("a quote is not closed"));
+        return ShellWords.split(text).orElseThrow(() -> new FlagException("unterminated quote"));
     }
 
-    /** An empty text takes the value away. */
+    /** An empty string clears the setting. */
     static Optional<String> text(String value) {
         return value.isEmpty() ? Optional.empty() : Optional.of(value);
     }

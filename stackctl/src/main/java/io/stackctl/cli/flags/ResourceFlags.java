@@ -4,32 +4,32 @@ import static io.stackctl.cli.flags.Flag.single;
 
 import java.util.List;
 
-/** What a task may use, and what a node must have left for it. */
+/** The flags for resource limits and reservations. */
 final class ResourceFlags {
     private ResourceFlags() {}
 
     static List<Flag> common() {
         return List.of(
-                single("--limit-cpu", "CPUS", "Limit CPUs", (draft, value) -> draft.limitCpus = Values.nanoCpus(value)),
+                single("--limit-cpu", "CPUS", "CPU limit per task, e.g. 0.5", (draft, value) -> draft.limitCpus = Values.nanoCpus(value)),
                 single(
                         "--limit-memory",
                         "BYTES",
-                        "Limit Memory",
+                        "Memory limit per task, e.g. 256m",
                         (draft, value) -> draft.limitMemory = Values.memory(value)),
                 single(
                         "--limit-pids",
                         "N",
-                        "Limit maximum number of processes (default 0 = unlimited)",
+                        "Maximum number of processes per task (default: 0, unlimited)",
                         (draft, value) -> draft.limitPids = Values.whole(value, Long.MAX_VALUE)),
                 single(
                         "--reserve-cpu",
                         "CPUS",
-                        "Reserve CPUs",
+                        "CPUs to reserve per task, e.g. 0.5",
                         (draft, value) -> draft.reservedCpus = Values.nanoCpus(value)),
                 single(
                         "--reserve-memory",
                         "BYTES",
-                        "Reserve Memory",
+                        "Memory to reserve per task, e.g. 256m",
                         (draft, value) -> draft.reservedMemory = Values.memory(value)));
     }
 
@@ -37,7 +37,7 @@ final class ResourceFlags {
         return List.of(new Pair(
                 "generic-resource",
                 "KIND=N",
-                "user defined resources",
+                "user-defined resources",
                 (draft, value) -> {
                     var resource = KeyValue.whole(value);
                     draft.generic.put(resource.key(), Values.whole(resource.value(), Long.MAX_VALUE));

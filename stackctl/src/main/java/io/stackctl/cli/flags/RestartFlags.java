@@ -5,7 +5,7 @@ import static io.stackctl.cli.flags.Flag.single;
 import io.stackctl.spec.Restart;
 import java.util.List;
 
-/** What follows when a task ends by itself. */
+/** The restart policy flags. */
 final class RestartFlags {
     private RestartFlags() {}
 
@@ -14,13 +14,13 @@ final class RestartFlags {
                 single(
                         "--restart-condition",
                         "CONDITION",
-                        "Restart when condition is met: none, on-failure or any (default any)",
+                        "When to restart a task that exits: none, on-failure or any (default: any)",
                         (draft, value) ->
                                 draft.restartCondition = Values.word(value, List.of(Restart.Condition.values()))),
                 single(
                         "--restart-delay",
                         "DURATION",
-                        "Delay between restart attempts (default 5s)",
+                        "Delay between restart attempts (ns|us|ms|s|m|h) (default: 5s)",
                         (draft, value) -> draft.restartDelay = Values.duration(value)),
                 single(
                         "--restart-max-attempts",
@@ -30,7 +30,7 @@ final class RestartFlags {
                 single(
                         "--restart-window",
                         "DURATION",
-                        "Window used to evaluate the restart policy",
+                        "Window used to evaluate the restart policy (ns|us|ms|s|m|h)",
                         (draft, value) -> draft.restartWindow = Values.duration(value)));
     }
 }

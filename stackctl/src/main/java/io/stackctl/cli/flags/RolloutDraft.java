@@ -3,7 +3,7 @@ package io.stackctl.cli.flags;
 import io.stackctl.spec.Rollout;
 import java.time.Duration;
 
-/** A rollout that is being edited. */
+/** A mutable update or rollback configuration that flags edit. */
 final class RolloutDraft {
     int parallelism;
     Duration delay;

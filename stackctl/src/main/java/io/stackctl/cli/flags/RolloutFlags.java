@@ -6,43 +6,43 @@ import io.stackctl.spec.Rollout;
 import java.util.List;
 import java.util.function.Function;
 
-/** How an update, or a rollback, goes over the tasks. */
+/** The {@code --update-*} and {@code --rollback-*} flags. */
 final class RolloutFlags {
     private RolloutFlags() {}
 
-    /** {@code prefix}: what the flags begin with. */
+    /** {@code prefix} starts each flag's name; {@code what} names the operation in help, with its article. */
     static List<Flag> of(String prefix, String what, Function<ServiceDraft, RolloutDraft> rollout) {
         String start = "--" + prefix + "-";
         return List.of(
                 single(
                         start + "parallelism",
                         "N",
-                        "Maximum number of tasks in work at once, 0 for all (" + what + ", default 1)",
+                        "Maximum number of tasks replaced at once during " + what + ", or 0 for all (default: 1)",
                         (draft, value) -> rollout.apply(draft).parallelism = Values.count(value)),
                 single(
                         start + "delay",
                         "DURATION",
-                        "Delay between tasks (" + what + ", default 0s)",
+                        "Delay between task replacements during " + what + " (ns|us|ms|s|m|h) (default: 0s)",
                         (draft, value) -> rollout.apply(draft).delay = Values.duration(value)),
                 single(
                         start + "monitor",
                         "DURATION",
-                        "Time after each task in which a failure counts (" + what + ", default 5s)",
+                        "Time to monitor each new task for failure during " + what + " (ns|us|ms|s|m|h) (default: 5s)",
                         (draft, value) -> rollout.apply(draft).monitor = Values.duration(value)),
                 single(
                         start + "failure-action",
                         "ACTION",
-                        "Action on failure: pause, continue or rollback (" + what + ", default pause)",
+                        "Action if " + what + " fails: " + (prefix.equals("rollback") ? "pause or continue" : "pause, continue or rollback") + " (default: pause)",
                         (draft, value) -> rollout.apply(draft).onFailure = action(prefix, value)),
                 single(
                         start + "max-failure-ratio",
                         "RATIO",
-                        "Failure rate to tolerate (" + what + ", default 0)",
+                        "Fraction of tasks that may fail during " + what + ", from 0 to 1 (default: 0)",
                         (draft, value) -> rollout.apply(draft).maxFailureRatio = Values.ratio(value)),
                 single(
                         start + "order",
                         "ORDER",
-                        "Order: start-first or stop-first (" + what + ", default stop-first)",
+                        "Order of task replacement during " + what + ": start-first or stop-first (default: stop-first)",
                         (draft, value) ->
                                 rollout.apply(draft).order = Values.word(value, List.of(Rollout.Order.values()))));
     }

@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A service that is being edited, flag by flag. Lives for one command. */
+/** A mutable service spec that the flags of one command edit in turn. */
 final class ServiceDraft {
     private static final Comparator<PortSpec> PORTS = Comparator.comparingInt(
                     (PortSpec port) -> port.published().orElse(0))
             .thenComparingInt(PortSpec::target)
             .thenComparing(PortSpec::protocol);
 
-    /** The variables that the user has, for {@code --env NAME}. */
+    /** The user's environment, for {@code --env NAME}. */
     final Map<String, String> ofUser;
 
     final TreeMap<String, String> labels;
@@ -80,7 +80,7 @@ final class ServiceDraft {
         forceUpdate = spec.forceUpdate();
     }
 
-    /** The image before any flag. */
+    /** Returns the image before any flag was applied. */
     String imageBefore() {
         return before.container().image();
     }

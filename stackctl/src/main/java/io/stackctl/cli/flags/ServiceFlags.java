@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** All flags that edit a service, in the order in which they count: what is removed goes before anything is added. */
+/** All flags that edit a service, in the order in which they are applied: removals before additions. */
 public final class ServiceFlags {
     private ServiceFlags() {}
 
-    /** Of {@code service create}. */
+    /** Returns the flags of {@code service create}. */
     public static List<Flag> ofCreate() {
         var flags = new ArrayList<Flag>(ProcessFlags.ofCreate());
         flags.add(SizeFlags.mode());
@@ -20,7 +20,7 @@ public final class ServiceFlags {
         return flags;
     }
 
-    /** Of {@code service update}. */
+    /** Returns the flags of {@code service update}. */
     public static List<Flag> ofUpdate() {
         var flags = new ArrayList<Flag>(ProcessFlags.ofUpdate());
         flags.addAll(common());
@@ -35,8 +35,8 @@ public final class ServiceFlags {
                         SizeFlags.common(),
                         ResourceFlags.common(),
                         RestartFlags.common(),
-                        RolloutFlags.of("update", "update", draft -> draft.update),
-                        RolloutFlags.of("rollback", "rollback", draft -> draft.rollback),
+                        RolloutFlags.of("update", "an update", draft -> draft.update),
+                        RolloutFlags.of("rollback", "a rollback", draft -> draft.rollback),
                         PrivilegeFlags.common(),
                         NetworkFlags.common())
                 .flatMap(List::stream)
@@ -56,10 +56,10 @@ public final class ServiceFlags {
     }
 
     /**
-     * The spec after the flags that were given.
+     * Returns the spec with the given flags applied.
      *
-     * @param given the values of a flag; none if it was not given
-     * @param ofUser the user's variables, for {@code --env NAME}
+     * @param given returns a flag's values, or none if the flag was not given
+     * @param ofUser the user's environment, for {@code --env NAME}
      */
     public static ServiceSpec edited(
             ServiceSpec spec, List<Flag> flags, Function<Flag, List<String>> given, Map<String, String> ofUser)

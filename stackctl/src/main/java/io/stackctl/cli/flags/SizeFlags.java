@@ -5,7 +5,7 @@ import static io.stackctl.cli.flags.Flag.single;
 import java.util.List;
 import java.util.Optional;
 
-/** How many tasks there shall be. */
+/** The flags for the service mode and the number of replicas. */
 final class SizeFlags {
     private SizeFlags() {}
 
@@ -13,7 +13,7 @@ final class SizeFlags {
         return single(
                 "--mode",
                 "MODE",
-                "Service mode: replicated, global, replicated-job or global-job (default replicated)",
+                "Service mode: replicated, global, replicated-job or global-job (default: replicated)",
                 (draft, value) -> draft.mode.kind = value);
     }
 
@@ -27,12 +27,12 @@ final class SizeFlags {
                 single(
                         "--max-concurrent",
                         "N",
-                        "Number of job tasks to run concurrently (default equal to --replicas)",
+                        "Number of job tasks to run concurrently (default: same as --replicas)",
                         (draft, value) -> draft.mode.concurrent = Optional.of(Values.count(value))),
                 single(
                         "--replicas-max-per-node",
                         "N",
-                        "Maximum number of tasks per node (default 0 = unlimited)",
+                        "Maximum number of tasks per node (default: 0, unlimited)",
                         (draft, value) -> draft.maxReplicasPerNode = Values.count(value)));
     }
 }

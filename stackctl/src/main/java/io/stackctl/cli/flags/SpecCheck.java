@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What no single flag can tell: values that do not go together. The texts are Docker's. */
+/** Rejects combinations of values that no single flag can check. The messages follow Docker's. */
 final class SpecCheck {
     private SpecCheck() {}
 
@@ -35,8 +35,7 @@ final class SpecCheck {
             boolean fresh =
                     port.published().isEmpty() || published.add(port.published().get() + "/" + port.protocol());
             if (!fresh) {
-                throw new FlagException("duplicate published ports provided: "
-                        + port.published().get() + "/" + port.protocol().text() + "; --publish-rm takes one away");
+                throw new FlagException("duplicate published ports provided: " + port.published().get() + "/" + port.protocol().text() + "; remove one with --publish-rm");
             }
             if (port.mode() == PortSpec.PublishMode.INGRESS && spec.endpointMode() == EndpointMode.DNSRR) {
                 throw new FlagException("port published with ingress mode can't be used with dnsrr mode; add mode=host"
@@ -50,8 +49,7 @@ final class SpecCheck {
                 || spec.rollback().order() == Rollout.Order.START_FIRST;
         if (beside && spec.pace().lease().isPresent()) {
             throw new FlagException(
-                    "the service has a lease (x-lease): its order is stop-first, for start-first runs two"
-                            + " tasks of a slot at one time");
+                    "the service has a lease (x-lease), so its order must be stop-first: start-first would run " + "two tasks of a slot at the same time");
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Reads values of flags. Each refusal says what would be right. */
+/** Parses flag values. Each error says what is expected. */
 final class Values {
     private static final long LEAST_MEMORY = 4L << 20;
     private static final long LEAST_CPU = 1_000_000;
@@ -19,24 +19,24 @@ final class Values {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "t", "1" -> true;
             case "false", "f", "0" -> false;
-            default -> throw new FlagException("it is true or false");
+            default -> throw new FlagException("expected true or false");
         };
     }
 
     static Duration duration(String text) throws FlagException {
         var duration =
-                GoDurations.parse(text).orElseThrow(() -> new FlagException("write a time such as 10s or 1m30s"));
+                GoDurations.parse(text).orElseThrow(() -> new FlagException("expected a duration such as 10s or 1m30s"));
         if (duration.isNegative()) {
-            throw new FlagException("a time is not negative");
+            throw new FlagException("the duration must not be negative");
         }
         return duration;
     }
 
-    /** Of a health check: none, or at least a millisecond. */
+    /** Parses a health check duration, which is zero or at least a millisecond. */
     static Duration interval(String text) throws FlagException {
         var duration = duration(text);
         if (!duration.isZero() && duration.compareTo(Duration.ofMillis(1)) < 0) {
-            throw new FlagException("it is 0 or at least 1ms");
+            throw new FlagException("must be 0 or at least 1ms");
         }
         return duration;
     }
@@ -47,14 +47,14 @@ final class Values {
 
     static long whole(String text, long most) throws FlagException {
         if (!text.matches("\\d{1,18}") || Long.parseLong(text) > most) {
-            throw new FlagException("it is a whole number, 0 or more");
+            throw new FlagException("expected a whole number, 0 or more");
         }
         return Long.parseLong(text);
     }
 
     static double ratio(String text) throws FlagException {
         if (!text.matches("\\d*\\.?\\d+") || Double.parseDouble(text) > 1) {
-            throw new FlagException("it is a number from 0 to 1, such as 0.25");
+            throw new FlagException("expected a number from 0 to 1, such as 0.25");
         }
         return Double.parseDouble(text);
     }
@@ -68,12 +68,12 @@ final class Values {
     }
 
     static long bytes(String text) throws FlagException {
-        return Sizes.parse(text).orElseThrow(() -> new FlagException("write a size such as 64m or 1.5g"));
+        return Sizes.parse(text).orElseThrow(() -> new FlagException("expected a size such as 64m or 1.5g"));
     }
 
     static long nanoCpus(String text) throws FlagException {
         if (Cpus.parse(text).isEmpty()) {
-            throw new FlagException("it is a number of CPUs such as 0.5");
+            throw new FlagException("expected a number of CPUs such as 0.5");
         }
         long nanos = Cpus.nanos(text);
         if (nanos != 0 && nanos < LEAST_CPU) {
@@ -90,7 +90,7 @@ final class Values {
             }
         }
         throw new FlagException(
-                "it is one of " + constants.stream().map(Values::word).collect(Collectors.joining(", ")));
+                "must be one of " + constants.stream().map(Values::word).collect(Collectors.joining(", ")));
     }
 
     static String word(Enum<?> constant) {

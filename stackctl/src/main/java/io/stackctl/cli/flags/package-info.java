@@ -1,6 +1,6 @@
 /**
- * The flags of {@code service create} and {@code service update}, and what each does to a spec. Flags are rows of tables;
- * {@link io.stackctl.cli.flags.ServiceFlags} is the entry.
+ * The flags of {@code service create} and {@code service update}, and how each changes a spec. Flags are defined in
+ * tables; start at {@link io.stackctl.cli.flags.ServiceFlags}.
  */
 @NullMarked
 package io.stackctl.cli.flags;

@@ -10,9 +10,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl network connect} and {@code disconnect}, for those who know them from docker: they say what to do instead. */
+/**
+ * {@code stackctl network connect} and {@code disconnect}. They exist only to point Docker users to {@code service
+ * update}.
+ */
 @Command(
-        description = "Not for networks of the cluster: service update puts a service on a network, or takes it off",
+        description = "Not supported for cluster networks; use service update --network-add or --network-rm",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl service update --network-add traefik-public shop_web",
@@ -23,7 +26,7 @@ public final class AttachContainerCommand implements Callable<Integer>, Complete
         "--alias", "--driver-opt", "--gw-priority", "--ip", "--ip6", "--link", "--link-local-ip"
     };
 
-    /** Onto the network or off it. */
+    /** Connect or disconnect. */
     public enum Way {
         IN("connect", "--network-add"),
         OUT("disconnect", "--network-rm");
@@ -42,14 +45,14 @@ public final class AttachContainerCommand implements Callable<Integer>, Complete
     @Parameters(index = "0", paramLabel = "NETWORK", description = "Name of the network")
     private String network = "";
 
-    @Parameters(index = "1", paramLabel = "CONTAINER", description = "The container")
+    @Parameters(index = "1", paramLabel = "CONTAINER", description = "Name or ID of the container")
     private String container = "";
 
     public AttachContainerCommand(CommandContext context, Way way) {
         this.way = way;
     }
 
-    /** Docker's flags: none of them matters, but their values are no arguments. */
+    /** Accepts and ignores Docker's flags, so that their values are not mistaken for arguments. */
     @Override
     public void complete(CommandSpec spec) {
         spec.addOption(
@@ -60,8 +63,6 @@ public final class AttachContainerCommand implements Callable<Integer>, Complete
 
     @Override
     public Integer call() throws CommandException {
-        throw CommandException.error("network " + way.word + " is for single containers such as " + container
-                + ", and networks of the cluster have services on them: stackctl service update " + way.flag + " "
-                + network + " SERVICE");
+        throw CommandException.error("network " + way.word + " applies to individual containers such as " + container + ", but cluster networks are attached to services; use: stackctl service update " + way.flag + " " + network + " SERVICE");
     }
 }

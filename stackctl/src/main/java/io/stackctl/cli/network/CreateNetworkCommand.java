@@ -16,13 +16,13 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl network create}. */
 @Command(
-        description = "Create a network for services of several stacks; prints its ID",
+        description = "Create an overlay network that several stacks can share, and print its ID",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl network create --driver overlay --attachable traefik-public",
             "  stackctl network create --subnet 10.70.0.0/24 --internal backend",
             "",
-            "A stack names it in its file with 'external: true'."
+            "To use the network in a stack, declare it in the compose file with 'external: true'."
         })
 public final class CreateNetworkCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -33,10 +33,10 @@ public final class CreateNetworkCommand implements Callable<Integer> {
     @Option(
             names = {"-d", "--driver"},
             paramLabel = "DRIVER",
-            description = "Driver to manage the network: overlay, which is the default")
+            description = "Network driver; only overlay is supported (default: overlay)")
     private String driver = "overlay";
 
-    @Option(names = "--scope", paramLabel = "SCOPE", description = "The network's scope: swarm, which is the default")
+    @Option(names = "--scope", paramLabel = "SCOPE", description = "Network scope; only swarm is supported (default: swarm)")
     private String scope = "swarm";
 
     @Option(names = "--attachable", description = "Enable manual container attachment")
@@ -45,24 +45,24 @@ public final class CreateNetworkCommand implements Callable<Integer> {
     @Option(names = "--internal", description = "Restrict external access to the network")
     private boolean internal;
 
-    @Option(names = "--ipv6", description = "Give containers an IPv6 address as well")
+    @Option(names = "--ipv6", description = "Also assign IPv6 addresses to containers")
     private boolean ipv6;
 
     @Option(
             names = "--subnet",
             paramLabel = "SUBNET",
             split = ",",
-            description = "Subnet, such as 10.70.0.0/24; with --ipv6 also one such as fd00:1:2:3::/64")
+            description = "Subnet in CIDR format, e.g. 10.70.0.0/24; with --ipv6, you can add an IPv6 subnet, e.g. " + "fd00:1:2:3::/64")
     private List<String> subnets = new ArrayList<>();
 
-    @Option(names = "--gateway", paramLabel = "ADDRESS", split = ",", description = "Gateway of the first node")
+    @Option(names = "--gateway", paramLabel = "ADDRESS", split = ",", description = "IPv4 gateway address used by the first node on the network")
     private List<String> gateways = new ArrayList<>();
 
     @Option(
             names = "--ip-range",
             paramLabel = "SUBNET",
             split = ",",
-            description = "The part of the subnet from which containers get their addresses")
+            description = "Allocate container addresses from this sub-range of the subnet")
     private List<String> ranges = new ArrayList<>();
 
     @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Set metadata on a network")
@@ -72,8 +72,7 @@ public final class CreateNetworkCommand implements Callable<Integer> {
             names = {"-o", "--opt"},
             paramLabel = "KEY=VALUE",
             description =
-                    "Set driver specific options, such as com.docker.network.driver.mtu=1400, or encrypted: between"
-                            + " machines nobody can read the network's packets")
+                    "Set driver-specific options, e.g. com.docker.network.driver.mtu=1400, or encrypted to " + "encrypt traffic between nodes")
     private List<String> options = new ArrayList<>();
 
     @Mixin
@@ -88,8 +87,7 @@ public final class CreateNetworkCommand implements Callable<Integer> {
         refusals.check();
         if (!driver.equals("overlay") || !scope.equals("swarm")) {
             throw CommandException.error(
-                    "a network of the cluster has --driver overlay and --scope swarm, which need not be"
-                            + " written; 'docker network create' makes others, of one machine each");
+                    "cluster networks support only --driver overlay and --scope swarm, which are the defaults; " + "use 'docker network create' for other networks, which are local to one host");
         }
         var spec = spec();
         try (var client = context.connect()) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl network inspect}. */
 @Command(
-        description = "Display detailed information on one or more networks, and who is on them",
+        description = "Display detailed information on one or more networks and what is attached to them",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl network inspect --pretty traefik-public",
@@ -29,12 +29,12 @@ public final class InspectNetworkCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "NETWORK", description = "Names or IDs of networks")
+    @Parameters(arity = "1..*", paramLabel = "NETWORK", description = "Network names or IDs")
     private List<String> names = new ArrayList<>();
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "With the services, and the tasks of each")
+            description = "Also show the attached services and their tasks")
     private boolean verbose;
 
     @Mixin
@@ -70,13 +70,10 @@ public final class InspectNetworkCommand implements Callable<Integer> {
 
     private static String missing(String name, List<String> known) {
         if (OF_MACHINES.contains(name)) {
-            return "network " + name
-                    + " is not one of the cluster: each machine has its own, and 'docker network inspect " + name
-                    + "' shows it there";
+            return "network " + name + " is not a cluster network: each host has its own; run 'docker network inspect " + name + "' on that host";
         }
         if (name.equals(NetworkSpec.INGRESS)) {
-            return "network ingress not found: the cluster makes it when a service first publishes a port without a network"
-                    + " of its own";
+            return "network ingress not found: the cluster creates it when a service without a network of its " + "own first publishes a port";
         }
         return "network " + name + " not found"
                 + Suggestion.nearest(name, known)

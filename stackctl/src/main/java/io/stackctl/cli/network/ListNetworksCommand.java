@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 
 /** {@code stackctl network ls}. */
 @Command(
-        description = "List networks of the cluster",
+        description = "List cluster networks",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl network ls", "  stackctl network ls -q --filter dangling=true"})
 public final class ListNetworksCommand implements Callable<Integer> {

@@ -5,44 +5,46 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** What docker's {@code network create} takes and networks of the cluster cannot have: refused, with the reason. */
+/**
+ * The flags of Docker's {@code network create} that cluster networks do not support. Each is rejected with a reason.
+ */
 final class NetworkRefusals {
-    @Option(names = "--ipv4", description = "Enable IPv4 address assignment: always on")
+    @Option(names = "--ipv4", description = "Enable IPv4 address assignment (always enabled)")
     private boolean ipv4 = true;
 
-    @Option(names = "--ingress", description = "Create swarm routing-mesh network: the cluster has its own")
+    @Option(names = "--ingress", description = "Create the routing mesh network (not supported: the cluster creates it automatically)")
     private boolean ingress;
 
-    @Option(names = "--config-only", description = "Create a configuration only network: not available")
+    @Option(names = "--config-only", description = "Create a configuration-only network (not supported)")
     private boolean configOnly;
 
-    @Option(names = "--config-from", paramLabel = "NETWORK", description = "Copy the configuration: not available")
+    @Option(names = "--config-from", paramLabel = "NETWORK", description = "Network to copy the configuration from (not supported)")
     private String configFrom = "";
 
-    @Option(names = "--aux-address", paramLabel = "KEY=ADDRESS", description = "Addresses to leave out: not available")
+    @Option(names = "--aux-address", paramLabel = "KEY=ADDRESS", description = "Auxiliary addresses to reserve (not supported: use --ip-range)")
     private List<String> reserved = new ArrayList<>();
 
-    @Option(names = "--ipam-driver", paramLabel = "DRIVER", description = "IP Address Management Driver: default")
+    @Option(names = "--ipam-driver", paramLabel = "DRIVER", description = "IP address management (IPAM) driver; only default is supported")
     private String manager = "default";
 
     @Option(
             names = "--ipam-opt",
             paramLabel = "KEY=VALUE",
-            description = "Set IPAM driver specific options: there are none")
+            description = "Set IPAM driver options (not supported)")
     private List<String> managerOptions = new ArrayList<>();
 
     void check() throws CommandException {
-        refuse(!ipv4, "networks of the cluster always have IPv4 addresses: leave --ipv4 out");
-        refuse(ingress, "the cluster makes its ingress network by itself, when a service first needs it");
+        refuse(!ipv4, "cluster networks always have IPv4 addresses: omit --ipv4");
+        refuse(ingress, "--ingress is not supported: the cluster creates its ingress network automatically when a " + "service first needs it");
         refuse(
                 configOnly || !configFrom.isEmpty(),
-                "--config-only and --config-from describe networks of single machines; 'docker network create' makes those");
+                "--config-only and --config-from apply to host-local networks; create those with 'docker " + "network create'");
         refuse(
                 !reserved.isEmpty(),
-                "--aux-address is not available: --ip-range keeps containers in a part of the subnet");
+                "--aux-address is not supported: use --ip-range to restrict containers to part of the subnet");
         refuse(
                 !manager.equals("default") || !managerOptions.isEmpty(),
-                "the cluster gives out addresses by itself: leave --ipam-driver and --ipam-opt out");
+                "the cluster assigns addresses itself: omit --ipam-driver and --ipam-opt");
     }
 
     private static void refuse(boolean asked, String why) throws CommandException {

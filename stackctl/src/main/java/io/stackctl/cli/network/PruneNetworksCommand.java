@@ -21,9 +21,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code stackctl network prune}. What belongs to a stack goes with the stack. */
+/** {@code stackctl network prune}. A stack's networks are removed only with the stack. */
 @Command(
-        description = "Remove all networks that belong to no stack and that no service is on",
+        description = "Remove all networks that are not part of a stack and not used by any service",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl network prune --force --filter label=team=a"})
 public final class PruneNetworksCommand implements Callable<Integer> {
@@ -37,7 +37,7 @@ public final class PruneNetworksCommand implements Callable<Integer> {
     @Option(
             names = "--filter",
             paramLabel = "NAME=VALUE",
-            description = "until=TIME, label=KEY=VALUE, label!=KEY=VALUE")
+            description = "Filter networks: until=TIME, label=KEY=VALUE or label!=KEY=VALUE")
     private List<String> flags = new ArrayList<>();
 
     public PruneNetworksCommand(CommandContext context) {
@@ -80,8 +80,7 @@ public final class PruneNetworksCommand implements Callable<Integer> {
     }
 
     private boolean confirmed() throws CommandException {
-        context.print("WARNING! This will remove all networks that belong to no stack and that no service is on.\n"
-                + "Are you sure you want to continue? [y/N] ");
+        context.print("WARNING! This will remove all networks that are not part of a stack and not used by any " + "service.\nAre you sure you want to continue? [y/N] ");
         context.terminal().flush();
         try {
             var line = new BufferedReader(
@@ -89,11 +88,11 @@ public final class PruneNetworksCommand implements Callable<Integer> {
                     .readLine();
             return line != null && line.strip().equalsIgnoreCase("y");
         } catch (IOException failure) {
-            throw CommandException.error("cannot read the answer: " + FileErrors.reason(failure));
+            throw CommandException.error("cannot read the confirmation: " + FileErrors.reason(failure));
         }
     }
 
-    /** A service may have come onto one of them since: that one stays, as it would have a moment later. */
+    /** Ignores failures, because a service may have attached to a network since it was listed. */
     private void remove(NetworkClient networks, List<NetworkState> unused)
             throws ClusterException, InterruptedException {
         if (unused.isEmpty()) {

@@ -10,15 +10,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl network rm}. Each name stands for itself. */
+/** {@code stackctl network rm}. Each network is removed independently. */
 @Command(
-        description = "Remove one or more networks; one that services are on stays",
+        description = "Remove one or more networks that no service uses",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl network rm traefik-public"})
 public final class RemoveNetworksCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "NETWORK", description = "Names or IDs of networks")
+    @Parameters(arity = "1..*", paramLabel = "NETWORK", description = "Network names or IDs")
     private List<String> names = new ArrayList<>();
 
     @Option(

@@ -15,17 +15,17 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl node promote} and {@code stackctl node demote}. */
 @Command(
-        description = "Change the role of one or more nodes in the swarm",
+        description = "Change the role of one or more nodes: promote to manager, or demote to worker",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl node promote worker1", "  stackctl node demote manager2"})
 public final class ChangeRoleCommand implements Callable<Integer> {
     private final CommandContext context;
     private final Node.Role role;
 
-    @Parameters(arity = "1..*", paramLabel = "NODE", description = "IDs or host names of nodes")
+    @Parameters(arity = "1..*", paramLabel = "NODE", description = "Node IDs or hostnames")
     private List<String> nodes = new ArrayList<>();
 
-    @Option(names = "--force", description = "Demote also when the managers that are left are no majority")
+    @Option(names = "--force", description = "Demote a manager even if the remaining managers would have no quorum")
     private boolean force;
 
     private ChangeRoleCommand(CommandContext context, Node.Role role) {

@@ -17,21 +17,21 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Waits until a node runs no task any more; one that is down is not waited for. */
+/** Waits until a node has no more tasks. A node that is down is not waited for. */
 final class DrainWait {
     private final CommandContext context;
     private final ClusterClient client;
     private final Optional<Duration> limit;
     private final long started = System.nanoTime();
 
-    /** {@code limit}: empty is without end. */
+    /** An empty {@code limit} waits indefinitely. */
     DrainWait(CommandContext context, ClusterClient client, Optional<Duration> limit) {
         this.context = context;
         this.client = client;
         this.limit = limit;
     }
 
-    /** {@code name}: as the user calls it. */
+    /** {@code name} is the node as the user specified it. */
     ExitCode run(NodeId node, String name) throws ClusterException, InterruptedException {
         var told = "";
         while (true) {
@@ -41,24 +41,25 @@ final class DrainWait {
                 return ExitCode.SUCCESS;
             }
             if (isDown(look, node)) {
-                context.tell(name + " is down and not waited for: the cluster starts elsewhere what it ran, " + left);
+                context.tell(name + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: " + left);
                 return ExitCode.SUCCESS;
             }
             if (!left.equals(told)) {
-                context.tell(name + " still runs " + left);
+                context.tell(name + " is still running " + left);
                 told = left;
             }
             if (limit.isPresent() && System.nanoTime() - started >= limit.get().toNanos()) {
-                context.tell("timeout after " + Durations.brief(limit.get()) + ": " + name + " still runs " + left
-                        + "; the cluster goes on moving what fits elsewhere, and `stackctl node ps " + name
-                        + "` says what does not");
+                context.tell("timeout after " + Durations.brief(limit.get()) + ": " + name + " is still running " + left + "; the cluster continues to move the tasks that fit on other nodes. Run `stackctl node ps " + name + "` to see the tasks that remain");
                 return ExitCode.TIMEOUT;
             }
             TimeUnit.NANOSECONDS.sleep(Limits.DRAIN_LOOK.toNanos());
         }
     }
 
-    /** The services with tasks there and their number, such as {@code demo_web (2)}; empty when there are none. */
+    /**
+     * Lists the services with tasks on the node and their task counts, such as {@code demo_web (2)}; empty if there are
+     * none.
+     */
     private static String left(Responses.Tasks look, NodeId node) {
         var counts = new TreeMap<String, Long>();
         for (var service : look.services()) {
@@ -75,7 +76,7 @@ final class DrainWait {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Nobody can say what such a node still runs, and nothing can be stopped on it. */
+    /** The tasks of a down node are in an unknown state and cannot be stopped. */
     private static boolean isDown(Responses.Tasks look, NodeId node) {
         return look.nodes().stream()
                 .anyMatch(found -> found.id().equals(node) && found.status().state() == Node.State.DOWN);

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 public final class ListNodeTasksCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "0..*", paramLabel = "NODE", description = "IDs or host names of nodes (default: self)")
+    @Parameters(arity = "0..*", paramLabel = "NODE", description = "Node IDs or hostnames (default: self)")
     private List<String> names = new ArrayList<>();
 
     @Mixin

@@ -18,12 +18,12 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl node rm worker1",
             "",
-            "A node that is removed keeps its containers until its daemon leaves: stackctl swarm leave, on that node."
+            "A removed node keeps its containers until you run stackctl swarm leave on that node."
         })
 public final class RemoveNodesCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "NODE", description = "IDs or host names of nodes")
+    @Parameters(arity = "1..*", paramLabel = "NODE", description = "Node IDs or hostnames")
     private List<String> nodes = new ArrayList<>();
 
     @Option(

@@ -30,31 +30,31 @@ import picocli.CommandLine.Parameters;
 public final class UpdateNodeCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "NODE", description = "ID or host name of the node")
+    @Parameters(paramLabel = "NODE", description = "Node ID or hostname")
     private String node = "";
 
-    @Option(names = "--availability", paramLabel = "WHICH", description = "active, pause or drain")
+    @Option(names = "--availability", paramLabel = "AVAILABILITY", description = "Availability of the node: active, pause or drain")
     private Optional<Node.Availability> availability = Optional.empty();
 
-    @Option(names = "--role", paramLabel = "ROLE", description = "worker or manager")
+    @Option(names = "--role", paramLabel = "ROLE", description = "Role of the node: worker or manager")
     private Optional<Node.Role> role = Optional.empty();
 
     @Option(names = "--label-add", paramLabel = "KEY=VALUE", description = "Add or update a node label")
     private List<String> addLabels = new ArrayList<>();
 
-    @Option(names = "--label-rm", paramLabel = "KEY", description = "Remove a node label if exists")
+    @Option(names = "--label-rm", paramLabel = "KEY", description = "Remove a node label if it exists")
     private List<String> removeLabels = new ArrayList<>();
 
-    @Option(names = "--force", description = "Demote also when the managers that are left are no majority")
+    @Option(names = "--force", description = "Demote a manager even if the remaining managers would have no quorum")
     private boolean force;
 
-    @Option(names = "--wait", description = "With --availability drain: wait until the node runs no task any more")
+    @Option(names = "--wait", description = "Wait until the node has no more tasks (requires --availability drain)")
     private boolean wait;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "With --wait: for how long, such as 90s or 10m; 0 is without end (default: 10m)")
+            description = "Timeout for --wait, e.g. 90s or 10m; 0 waits indefinitely (default: 10m)")
     private Optional<Duration> timeout = Optional.empty();
 
     public UpdateNodeCommand(CommandContext context) {
@@ -64,10 +64,10 @@ public final class UpdateNodeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (wait && !availability.equals(Optional.of(Node.Availability.DRAIN))) {
-            throw CommandException.error("--wait goes with --availability drain");
+            throw CommandException.error("--wait requires --availability drain");
         }
         if (timeout.isPresent() && !wait) {
-            throw CommandException.error("--timeout goes with --wait");
+            throw CommandException.error("--timeout requires --wait");
         }
         var labels = new TreeMap<String, String>();
         for (var label : addLabels) {
@@ -84,7 +84,7 @@ public final class UpdateNodeCommand implements Callable<Integer> {
     private ExitCode awaitDrained(ClusterClient client) throws ClusterException, InterruptedException {
         var limit = Optional.of(timeout.orElse(Limits.WAIT)).filter(Duration::isPositive);
         var found = NodeNames.find(client.nodes(), node).only();
-        // A node that was removed meanwhile runs nothing of the cluster's.
+        // A node that has been removed in the meantime has no cluster tasks to wait for.
         return found.isEmpty()
                 ? ExitCode.SUCCESS
                 : new DrainWait(context, client, limit).run(found.get().id(), node);

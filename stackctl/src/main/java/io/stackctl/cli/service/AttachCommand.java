@@ -15,28 +15,28 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl attach}. */
 @Command(
-        description = "Join the main process of a container, on whichever node it is",
+        description = "Attach to the main process of a task's container on any node",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl attach demo_console",
             "  stackctl attach --no-stdin demo_web.2",
             "",
-            "What you type reaches the process where its service has stdin_open: true, and every key where it has tty: true as well; ctrl-p",
-            "ctrl-q leaves it then. Without a terminal of its own the process goes on when you press Ctrl-C."
+            "Input is forwarded only if the service sets stdin_open: true. If it also sets tty: true, " + "every key is forwarded, and Ctrl-P Ctrl-Q detaches.",
+            "If the container has no TTY, Ctrl-C detaches and the process keeps running."
         })
 public final class AttachCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "SERVICE|TASK", description = "Whose container")
+    @Parameters(paramLabel = "SERVICE|TASK", description = "Service or task to attach to")
     private String target = "";
 
-    @Option(names = "--no-stdin", description = "Only look: send nothing of what is typed or piped in")
+    @Option(names = "--no-stdin", description = "Do not attach stdin")
     private boolean noInput;
 
     @Option(
             names = "--detach-keys",
             paramLabel = "KEYS",
-            description = "Leave the process with these keys (default: ${DEFAULT-VALUE})",
+            description = "Key sequence for detaching from the container (default: ${DEFAULT-VALUE})",
             defaultValue = "ctrl-p,ctrl-q")
     private String detachKeys = "";
 

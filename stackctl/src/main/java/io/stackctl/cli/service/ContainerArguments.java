@@ -19,11 +19,10 @@ final class ContainerArguments {
     static List<String> program(String target, List<String> arguments) throws CommandException {
         var command = withoutSeparator(arguments);
         if (command.isEmpty()) {
-            throw CommandException.error("no command after --: write stackctl exec " + target + " -- COMMAND");
+            throw CommandException.error("no command after --: use stackctl exec " + target + " -- COMMAND");
         }
         if (command.size() == arguments.size() && command.getFirst().startsWith("-")) {
-            throw CommandException.error("options go before the service or task: write stackctl exec "
-                    + command.getFirst() + " ... " + target + " COMMAND");
+            throw CommandException.error("options must come before the service or task: use stackctl exec " + command.getFirst() + " ... " + target + " COMMAND");
         }
         return command;
     }

@@ -10,7 +10,7 @@ import io.stackctl.cli.command.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The user's terminal, or pipes, and a process in a container. */
+/** Connects the user's terminal or pipes to a process in a container. */
 final class Conversation {
     private static final int PIECE = 32 << 10;
     private static final Size USUAL = new Size(24, 80);
@@ -23,12 +23,12 @@ final class Conversation {
         this.remote = remote;
     }
 
-    /** Of the user's window. */
+    /** Returns the size of the user's terminal. */
     static Size size() {
         return RawTerminal.size().orElse(USUAL);
     }
 
-    /** From now on the process gets what is typed or piped in; {@code input} is the user's, or a part of it. */
+    /** Starts forwarding {@code input}, which is stdin or a filtered view of it, to the process. */
     void feed(InputStream input) {
         Thread.ofPlatform().daemon().name("stdin").start(() -> pass(input));
     }
@@ -37,7 +37,7 @@ final class Conversation {
         RawTerminal.onResize(this::resize);
     }
 
-    /** Until it ends; its exit code. */
+    /** Prints the process's output until it exits, and returns its exit code. */
     int show() throws ClusterException, InterruptedException {
         while (true) {
             switch (remote.next()) {
@@ -57,7 +57,7 @@ final class Conversation {
         }
     }
 
-    /** Trouble with the connection is told to the thread that reads from it. */
+    /** Connection errors are reported by the thread that reads the output. */
     private void pass(InputStream input) {
         var piece = new byte[PIECE];
         try {
@@ -74,7 +74,9 @@ final class Conversation {
         }
     }
 
-    /** Into the piece; -1 at the end, and where stdin is closed: the process would wait for ever. */
+    /**
+     * Returns -1 at the end of input, and also if stdin is closed, because the process would otherwise wait forever.
+     */
     private static int read(InputStream input, byte[] piece) {
         try {
             return input.read(piece);
@@ -87,7 +89,7 @@ final class Conversation {
         try {
             remote.resize(size());
         } catch (ClusterException over) {
-            // There is no window any more.
+            // The session has ended, so there is nothing to resize.
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl service create}. Its flags are those of {@link ServiceFlags}. */
 @picocli.CommandLine.Command(
-        description = "Create a new service, and wait until it has converged; prints its ID",
+        description = "Create a new service, print its ID and wait for it to converge",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl service create --replicas 1 --name helloworld alpine ping docker.com",
@@ -28,17 +28,17 @@ public final class CreateServiceCommand implements Callable<Integer>, Completed 
     private final CommandContext context;
     private final FlagValues flags = new FlagValues(ServiceFlags.ofCreate());
 
-    @Parameters(index = "0", paramLabel = "IMAGE", description = "Image")
+    @Parameters(index = "0", paramLabel = "IMAGE", description = "Image to run")
     private String image = "";
 
     @Parameters(
             index = "1..*",
             arity = "0..*",
             paramLabel = "COMMAND",
-            description = "Command and arguments, instead of the image's")
+            description = "Command and arguments (default: the image's command)")
     private List<String> arguments = new ArrayList<>();
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Service name (default: an invented one)")
+    @Option(names = "--name", paramLabel = "NAME", description = "Service name (default: a generated name)")
     private String name = "";
 
     @Mixin
@@ -48,7 +48,7 @@ public final class CreateServiceCommand implements Callable<Integer>, Completed 
         this.context = context;
     }
 
-    /** What follows the image is the container's: no flag of ours is looked for there. */
+    /** Stops option parsing at the image, because the remaining arguments belong to the container. */
     @Override
     public void complete(CommandSpec spec) {
         flags.addTo(spec);

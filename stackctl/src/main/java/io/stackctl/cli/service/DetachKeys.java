@@ -8,11 +8,11 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The keys with which a user leaves a process that goes on, such as {@code ctrl-p,ctrl-q}. */
+/** The key sequence that detaches from a running process, such as {@code ctrl-p,ctrl-q}. */
 final class DetachKeys {
     private static final Pattern KEY = Pattern.compile("(?i)ctrl-([a-z@\\[\\\\\\]^_])|(\\p{ASCII})");
 
-    /** What the terminal sends for a letter with the control key is the letter without its high bits. */
+    /** A terminal sends Ctrl plus a letter as the letter's low five bits. */
     private static final int CONTROL = 0x1f;
 
     private final byte[] keys;
@@ -27,8 +27,7 @@ final class DetachKeys {
         for (int i = 0; i < words.length; i++) {
             var key = KEY.matcher(words[i]);
             if (!key.matches()) {
-                throw CommandException.error("invalid detach keys \"" + text
-                        + "\": give letters or ctrl-LETTER, separated by commas, such as ctrl-p,ctrl-q");
+                throw CommandException.error("invalid detach keys \"" + text + "\": expected a comma-separated list of letters or ctrl-LETTER, such as ctrl-p,ctrl-q");
             }
             keys[i] = (byte)
                     (key.group(1) == null
@@ -38,7 +37,10 @@ final class DetachKeys {
         return new DetachKeys(keys);
     }
 
-    /** What is typed, without the keys, which call back. Those that may begin them are held back until the next is there. */
+    /**
+     * Filters the detach sequence out of the input and runs {@code detached} when it occurs. A partial match is
+     * buffered until the next key arrives.
+     */
     InputStream watch(InputStream typed, Runnable detached) {
         return new FilterInputStream(typed) {
             private int held;
@@ -46,7 +48,7 @@ final class DetachKeys {
             @Override
             public int read(byte[] into, int begin, int length) throws IOException {
                 if (length <= keys.length) {
-                    throw new IllegalArgumentException("there is no room for the keys that were held back");
+                    throw new IllegalArgumentException("the read buffer is too small for the buffered detach keys");
                 }
                 int end = begin;
                 while (end == begin) {
@@ -62,11 +64,11 @@ final class DetachKeys {
                 return end - begin;
             }
 
-            // Returns the end of what is in the array.
+            // Returns the new end of the data in the array.
             private int take(byte key, byte[] into, int begin) {
                 int end = begin;
                 while (held > 0 && key != keys[held]) {
-                    // What was held back is not all of the keys. Its end may be their beginning.
+                    // The match failed, but a suffix of the buffered keys may start a new match.
                     int left = repeated(held);
                     System.arraycopy(keys, 0, into, end, held - left);
                     end += held - left;
@@ -86,7 +88,7 @@ final class DetachKeys {
         };
     }
 
-    /** How many of the first keys are at the end of the first {@code count} again, which are fewer than those. */
+    /** Returns the length of the longest proper prefix of the first {@code count} keys that is also their suffix. */
     private int repeated(int count) {
         int length = count - 1;
         while (!Arrays.equals(keys, 0, length, keys, count - length, count)) {

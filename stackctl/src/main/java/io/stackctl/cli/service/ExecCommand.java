@@ -14,59 +14,59 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl exec}: a command in the container of a task, on whichever node it is. */
+/** {@code stackctl exec}: runs a command in a task's container on any node. */
 @Command(
-        description = "Run a command in a container of a service, on whichever node it is",
+        description = "Run a command in a task's container on any node",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl exec -it demo_web sh",
             "  stackctl exec demo_web.2 -- cat /etc/hostname",
             "  stackctl exec -i demo_db psql -U app < dump.sql",
             "",
-            "For a service, the first running task is used, or else one that is not healthy yet.",
-            "A task is named as in ps, as its container in docker ps, or by its ID.",
-            "The command's own exit code is returned. It is hung up on when stackctl is interrupted or loses its connection."
+            "For a service, the first running task is used or, if there is none, a task that is not healthy yet.",
+            "Specify a task by its name in stackctl ps, its container name in docker ps, or its ID.",
+            "stackctl exits with the command's exit code. If stackctl is interrupted or loses its " + "connection, the command receives SIGHUP."
         })
 public final class ExecCommand implements Callable<Integer>, Completed {
     private final CommandContext context;
 
-    @Parameters(index = "0", paramLabel = "SERVICE|TASK", description = "Whose container")
+    @Parameters(index = "0", paramLabel = "SERVICE|TASK", description = "Service or task to run the command in")
     private String target = "";
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "What to run, with its arguments")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "Command and arguments")
     private List<String> command = List.of();
 
     @Option(
             names = {"-i", "--interactive"},
-            description = "Let the command read stdin")
+            description = "Forward stdin to the command")
     private boolean interactive;
 
     @Option(
             names = {"-t", "--tty"},
-            description = "Give the command a terminal")
+            description = "Allocate a pseudo-TTY")
     private boolean terminal;
 
     @Option(
             names = {"-T", "--no-tty"},
-            description = "Give it none, whatever -t says")
+            description = "Do not allocate a pseudo-TTY (overrides -t)")
     private boolean noTerminal;
 
     @Option(
             names = {"-e", "--env"},
             paramLabel = "NAME=VALUE",
-            description = "Set an environment variable; without a value, that of stackctl's own")
+            description = "Set an environment variable; NAME alone takes the value from the local environment")
     private List<String> environment = List.of();
 
     @Option(
             names = {"-u", "--user"},
             paramLabel = "USER",
-            description = "Run as this user, or user:group")
+            description = "User to run the command as (USER or USER:GROUP)")
     private String user = "";
 
     @Option(
             names = {"-w", "--workdir"},
             paramLabel = "DIRECTORY",
-            description = "Run in this directory of the container")
+            description = "Working directory inside the container")
     private String directory = "";
 
     @Option(names = "--privileged", description = "Give the command extended privileges")
@@ -76,7 +76,7 @@ public final class ExecCommand implements Callable<Integer>, Completed {
         this.context = context;
     }
 
-    /** What follows the task is the command's own, options too. */
+    /** Stops option parsing at the task, because the remaining arguments belong to the command. */
     @Override
     public void complete(CommandSpec spec) {
         spec.parser().stopAtPositional(true);
@@ -87,7 +87,7 @@ public final class ExecCommand implements Callable<Integer>, Completed {
         var program = ContainerArguments.program(target, command);
         boolean typed = terminal && !noTerminal && interactive;
         if (typed && !context.terminal().inIsTerminal()) {
-            throw CommandException.error("the input device is not a TTY: leave out -t, or give -T");
+            throw CommandException.error("the input device is not a TTY: omit -t, or pass -T");
         }
         try (var client = context.connect()) {
             var order = order(RunningTask.find(client, target).id().value(), program);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.IGetter;
 import picocli.CommandLine.Model.ISetter;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The flags of a service on a command line: which there are, and what was given. */
+/** Registers the service flags with picocli and collects their values. */
 final class FlagValues {
     private final List<Flag> flags;
     private final Map<Flag, Kept> given = new HashMap<>();
@@ -25,7 +25,7 @@ final class FlagValues {
         this.flags = flags;
     }
 
-    /** Makes each flag an option of the command. One that every command has under that name gives the name up. */
+    /** Adds each flag as an option. If a global option has the same name, the service flag takes that name. */
     void addTo(CommandSpec command) {
         for (var flag : flags) {
             for (var name : flag.names()) {
@@ -58,7 +58,7 @@ final class FlagValues {
                         .build();
     }
 
-    /** Keeps what was read of one flag. The library asks for it again, to add the value of the next occurrence. */
+    /** Holds one flag's value. picocli reads it back to append the next occurrence. */
     private static final class Kept implements IGetter, ISetter {
         private @Nullable Object value;
 

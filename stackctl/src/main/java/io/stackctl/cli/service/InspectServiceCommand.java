@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 public final class InspectServiceCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "SERVICE", description = "Names or IDs of services")
+    @Parameters(arity = "1..*", paramLabel = "SERVICE", description = "Service names or IDs")
     private List<String> services = new ArrayList<>();
 
     @Mixin

@@ -3,7 +3,7 @@ package io.stackctl.cli.service;
 import java.security.SecureRandom;
 import java.util.List;
 
-/** Names for services that the user gave none: an adjective and a noun. */
+/** Generates a name for an unnamed service from an adjective, a noun and a number. */
 final class InventedNames {
     private static final List<String> ADJECTIVES = List.of(
             "amber", "brave", "brisk", "calm", "clever", "cosmic", "eager", "fair", "gentle", "golden", "happy", "keen",

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code stackctl service ls}. */
 @Command(
-        description = "List services, of stacks and on their own",
+        description = "List all services, both in stacks and standalone",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl service ls", "  stackctl service ls --filter name=redis -q"})
 public final class ListAllServicesCommand implements Callable<Integer> {

@@ -13,13 +13,13 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl service ps}. */
 @Command(
-        description = "List the tasks of one or more services, with the ones before in each slot",
+        description = "List the tasks of one or more services, including each slot's task history",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl service ps redis", "  stackctl service ps -f desired-state=running redis"})
 public final class ListServiceTasksCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "SERVICE", description = "Names or IDs of services")
+    @Parameters(arity = "1..*", paramLabel = "SERVICE", description = "Service names or IDs")
     private List<String> services = new ArrayList<>();
 
     @Mixin

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Environment variables as docker takes them: {@code NAME=VALUE}, or {@code NAME} for the user's own, if there is one. */
+/**
+ * Resolves environment variables as Docker does: {@code NAME=VALUE} is kept, and a bare {@code NAME} takes the local
+ * value if there is one.
+ */
 final class LocalVariables {
     private LocalVariables() {}
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What stands before a line of a log: {@code demo_web.1.x1y2z3a4b5c6@node-1    | }. */
+/** Builds the prefix of a log line: {@code demo_web.1.x1y2z3a4b5c6@node-1 | }. */
 final class LogPrefixes {
     private static final int SHORT_ID = 12;
 
@@ -23,7 +23,7 @@ final class LogPrefixes {
     private final Set<String> unknown = new HashSet<>();
     private int widest;
 
-    /** How prefixes look. */
+    /** The prefix format. */
     record Options(boolean resolve, boolean cutIds, boolean taskIds, boolean timestamps) {}
 
     LogPrefixes(ClusterClient client, Options options) {
@@ -31,7 +31,7 @@ final class LogPrefixes {
         this.options = options;
     }
 
-    /** Tasks that were born since the last look are asked for; one that cannot be found is called by its ids. */
+    /** Fetches the task list again for a new task. A task that cannot be found is shown by its IDs. */
     String of(LoggedLine line) throws ClusterException, InterruptedException {
         if (!byTask.containsKey(line.taskId()) && unknown.add(line.taskId())) {
             learn(client.tasks(Optional.empty(), List.of()));

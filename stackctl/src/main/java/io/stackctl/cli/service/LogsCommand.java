@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl logs}: of a service, a task, or all services of a stack. */
+/** {@code stackctl logs}: prints the logs of a service, a task, or all services of a stack. */
 @Command(
         description = "Fetch the logs of a service, a task or a whole stack",
         footerHeading = "%nExamples:%n",
@@ -32,14 +32,14 @@ import picocli.CommandLine.Parameters;
             "  stackctl logs --since 10m --tail 100 demo",
             "  stackctl logs demo_web.1",
             "",
-            "A task is named by its ID, by the name of its container in docker ps, or by its name in ps, which means all that had it.",
-            "Lines of all nodes come in the order of their times; a node that cannot be reached is named on stderr.",
-            "What a container wrote to its stderr goes to stderr."
+            "Specify a task by its ID, its container name in docker ps, or its name in stackctl ps, which " + "selects all tasks that had that name.",
+            "Lines from all nodes are merged in timestamp order. Unreachable nodes are reported on stderr.",
+            "A container's stderr is written to stderr."
         })
 public final class LogsCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "SERVICE|TASK|STACK", description = "Whose logs")
+    @Parameters(paramLabel = "SERVICE|TASK|STACK", description = "Service, task or stack whose logs to fetch")
     private String target = "";
 
     @Option(
@@ -50,10 +50,10 @@ public final class LogsCommand implements Callable<Integer> {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Show logs since a timestamp (2013-01-02T13:23:37Z) or a duration (42m)")
+            description = "Show logs since a timestamp (e.g. 2013-01-02T13:23:37Z) or a relative time (e.g. 42m)")
     private String since = "";
 
-    @Option(names = "--until", paramLabel = "TIME", description = "Show logs before a timestamp or a duration")
+    @Option(names = "--until", paramLabel = "TIME", description = "Show logs before a timestamp (e.g. 2013-01-02T13:23:37Z) or a relative time (e.g. 42m)")
     private String until = "";
 
     @Option(
@@ -67,8 +67,8 @@ public final class LogsCommand implements Callable<Integer> {
             description = "Show timestamps")
     private boolean timestamps;
 
-    /** What docker shows with it are attributes that its log drivers add; lines here never have any. */
-    @Option(names = "--details", description = "Show extra details provided to logs; lines here have none")
+    /** In Docker this shows attributes added by log drivers, which our log lines never have. */
+    @Option(names = "--details", description = "Accepted for Docker compatibility; has no effect")
     @SuppressWarnings("UnusedVariable")
     private boolean details;
 
@@ -84,11 +84,11 @@ public final class LogsCommand implements Callable<Integer> {
     @Option(names = "--raw", description = "Do not neatly format logs")
     private boolean raw;
 
-    @Option(names = "--strict", description = "End with 1 when the logs of a node cannot be had")
+    @Option(names = "--strict", description = "Exit with code 1 if the logs of any node are unavailable")
     private boolean strict;
 
     private boolean incomplete;
-    /** What managers are asked for when the target is no stack. */
+    /** The services or tasks to request when the target is not a stack. */
     private List<String> targets = List.of();
 
     public LogsCommand(CommandContext context) {
@@ -119,13 +119,13 @@ public final class LogsCommand implements Callable<Integer> {
         return (strict && incomplete ? ExitCode.ERROR : ExitCode.SUCCESS).number();
     }
 
-    /** What there is is shown all the same. */
+    /** Warns and continues, so that the available logs are still shown. */
     private void warn(String why) {
         incomplete = true;
         context.terminal().err().println("warning: incomplete log stream: " + why);
     }
 
-    /** A service's name wins over a stack's; an unknown name is told with the nearest. */
+    /** A service takes precedence over a stack of the same name. An unknown name fails with a suggestion. */
     private boolean isStack(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
         targets = List.of(target);
         if (client.services(Optional.empty(), targets).notFound().isEmpty()) {
@@ -191,7 +191,7 @@ public final class LogsCommand implements Callable<Integer> {
             return Optional.empty();
         }
         if (!tail.matches("\\d{1,9}")) {
-            throw CommandException.error("invalid number of lines: " + tail + ": it is a number, or all");
+            throw CommandException.error("invalid number of lines: " + tail + ": expected a number or \"all\"");
         }
         return Optional.of(Long.valueOf(tail));
     }
@@ -210,8 +210,7 @@ public final class LogsCommand implements Callable<Integer> {
         try {
             return Optional.of(OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeParseException notTime) {
-            throw CommandException.error("invalid time: " + text
-                    + ": it is a timestamp such as 2013-01-02T13:23:37Z, or a duration such as 42m");
+            throw CommandException.error("invalid time: " + text + ": expected a timestamp such as 2013-01-02T13:23:37Z or a duration such as 42m");
         }
     }
 }

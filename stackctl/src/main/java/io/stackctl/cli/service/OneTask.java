@@ -12,11 +12,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The spec of a service that runs one task, once. */
+/** Builds the spec of a service that runs a single task once. */
 final class OneTask {
     private OneTask() {}
 
-    /** What is other than in the service or image that it is made of; empty for as there. */
+    /** Overrides for the source service or image; an empty value overrides nothing. */
     record Changes(List<String> command, List<String> environment, String user, String directory) {}
 
     static ServiceSpec like(ServiceSpec service, String name, Changes changes) {
@@ -27,12 +27,12 @@ final class OneTask {
         return like(NewService.of(name, image), name, changes);
     }
 
-    /** The service's task as it is now. One that was lost before it was let run has another one in its place. */
+    /** Returns the newest task. A task that was lost before it was allowed to start has a replacement. */
     static Optional<Task> current(List<Task> tasks) {
         return tasks.stream().max(Comparator.comparing(Task::born));
     }
 
-    /** Whether nothing more comes of it. */
+    /** Whether the task has finished for good. */
     static boolean isOver(Task task) {
         return !task.alive() && !(task.phase() == Phase.ORPHANED && task.wanted());
     }

@@ -11,17 +11,17 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl service rm}. */
 @Command(
-        description = "Remove one or more services; their tasks stop on their own time",
+        description = "Remove one or more services without waiting for their tasks to stop",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl service rm helloworld",
             "",
-            "A service of a stack comes back with the next deploy of its files."
+            "A service that belongs to a stack is created again by the next deploy if it is still in the " + "compose file."
         })
 public final class RemoveServicesCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "SERVICE", description = "Names or IDs of services")
+    @Parameters(arity = "1..*", paramLabel = "SERVICE", description = "Service names or IDs")
     private List<String> services = new ArrayList<>();
 
     public RemoveServicesCommand(CommandContext context) {

@@ -32,62 +32,62 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl run}: one task, once, such as a migration. */
+/** {@code stackctl run}: runs a one-off task, such as a migration. */
 @Command(
-        description = "Run a command once in a container of its own, like those of a service or of an image",
+        description = "Run a one-off command in a new container based on a service or an image",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl run demo_web ./migrate --to latest",
             "  stackctl run -e LEVEL=debug demo_web",
             "  stackctl run alpine:3 date",
             "",
-            "The container has the service's image, networks, secrets, configs, volumes and limits, and runs on a node that fits.",
-            "Its output is shown as it comes, and its exit code returned.",
-            "It runs once: it is not started again when it fails, nor when its node is lost or drained."
+            "The container uses the service's image, networks, secrets, configs, volumes and limits, and " + "runs on any suitable node.",
+            "stackctl streams the command's output and exits with its exit code.",
+            "The command runs once. It is not restarted if it fails, or if its node is lost or drained."
         })
 public final class RunCommand implements Callable<Integer>, Completed {
-    /** Neither a registry, nor a tag or digest. */
+    /** A name without a registry, tag or digest. */
     private static final Pattern BARE_NAME = Pattern.compile("[^/:@]+");
 
     private final CommandContext context;
 
-    @Parameters(index = "0", paramLabel = "SERVICE|IMAGE", description = "What the container is made of")
+    @Parameters(index = "0", paramLabel = "SERVICE|IMAGE", description = "Service or image to base the container on")
     private String model = "";
 
     @Parameters(
             index = "1..*",
             arity = "0..*",
             paramLabel = "COMMAND",
-            description = "What to run, with its arguments, instead of the usual command")
+            description = "Command and arguments (default: the command of the service or image)")
     private List<String> command = List.of();
 
     @Option(
             names = {"-d", "--detach"},
-            description = "Print its name and do not wait; stackctl service rm removes it")
+            description = "Print the name of the one-off service and exit without waiting; remove it later with " + "stackctl service rm")
     private boolean detach;
 
-    @Option(names = "--rm", description = "Remove it when it has ended; the default, --rm=false keeps it")
+    @Option(names = "--rm", description = "Remove the one-off service when the command exits; --rm=false keeps it (default: true)")
     private boolean remove = true;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Name of it (default: an invented one)")
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the one-off service (default: a generated name)")
     private String name = "";
 
     @Option(
             names = {"-e", "--env"},
             paramLabel = "NAME=VALUE",
-            description = "Set an environment variable; without a value, that of stackctl's own")
+            description = "Set an environment variable; NAME alone takes the value from the local environment")
     private List<String> environment = List.of();
 
     @Option(
             names = {"-u", "--user"},
             paramLabel = "USER",
-            description = "Run as this user, or user:group")
+            description = "User to run the command as (USER or USER:GROUP)")
     private String user = "";
 
     @Option(
             names = {"-w", "--workdir"},
             paramLabel = "DIRECTORY",
-            description = "Run in this directory of the container")
+            description = "Working directory inside the container")
     private String directory = "";
 
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to swarm agents")
@@ -97,7 +97,7 @@ public final class RunCommand implements Callable<Integer>, Completed {
         this.context = context;
     }
 
-    /** What follows the service is the command's own, options too. */
+    /** Stops option parsing at the service, because the remaining arguments belong to the command. */
     @Override
     public void complete(CommandSpec spec) {
         spec.parser().stopAtPositional(true);
@@ -132,7 +132,7 @@ public final class RunCommand implements Callable<Integer>, Completed {
         }
     }
 
-    /** A bare name that is nearly a service's is a mistake, and no image of somebody else to run instead. */
+    /** Treats a bare name that resembles a service's name as a typo, rather than run an unrelated public image. */
     private void checkImage(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
         if (!BARE_NAME.matcher(model).matches()) {
             return;
@@ -142,8 +142,7 @@ public final class RunCommand implements Callable<Integer>, Completed {
                 .toList();
         var meant = Suggestion.nearest(model, known);
         if (meant.isPresent()) {
-            throw CommandException.error("no such service: " + model + " (did you mean " + meant.get()
-                    + "?); an image of that name is " + model + ":latest");
+            throw CommandException.error("no such service: " + model + " (did you mean " + meant.get() + "?); to run an image with that name, specify " + model + ":latest");
         }
     }
 
@@ -158,11 +157,11 @@ public final class RunCommand implements Callable<Integer>, Completed {
     private String image() throws CommandException {
         return ImageReference.parse(model)
                 .orElseThrow(() ->
-                        CommandException.error("no such service, and no valid reference of an image either: " + model))
+                        CommandException.error("no such service, and not a valid image reference: " + model))
                 .withTag();
     }
 
-    /** The service's image has its digest already. */
+    /** Resolves only a new image, because a service's image is already pinned to a digest. */
     private Requests.Service question(ServiceSpec spec, boolean newImage)
             throws CommandException, InterruptedException {
         var credentials = registryAuth
@@ -171,7 +170,7 @@ public final class RunCommand implements Callable<Integer>, Completed {
         return new Requests.Service(spec, newImage, false, credentials);
     }
 
-    /** Nothing is left behind, whatever comes between. */
+    /** Cleans up the service even if following it fails. */
     private int followToEnd(ClusterClient client, String id)
             throws CommandException, ClusterException, InterruptedException {
         try {
@@ -210,7 +209,7 @@ public final class RunCommand implements Callable<Integer>, Completed {
             throws CommandException, ClusterException, InterruptedException {
         var tasks = client.tasks(Optional.empty(), List.of(id));
         if (tasks.services().isEmpty()) {
-            throw CommandException.error("the task was removed before it ended, so its exit code is not known");
+            throw CommandException.error("the task was removed before it finished, so its exit code is unknown");
         }
         return tasks;
     }
@@ -220,8 +219,7 @@ public final class RunCommand implements Callable<Integer>, Completed {
                 .filter(node -> task.node().equals(Optional.of(node.id())))
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .findFirst()
-                .map(node -> "node " + node.description().hostname()
-                        + " does not answer; the command may go on there, and tells how it ended when the node is back")
+                .map(node -> "node " + node.description().hostname() + " is not responding; the command may still be running there, and its result will be reported " + "when the node returns")
                 .or(() -> task.status().error());
     }
 
@@ -235,11 +233,10 @@ public final class RunCommand implements Callable<Integer>, Completed {
             warn(status.error()
                     .orElse(
                             task.phase() == Phase.ORPHANED
-                                    ? "the task was lost, and how far its command came is not known: "
-                                            + status.message()
-                                    : "the task ended before its command began"));
+                                    ? "the task was lost, and the outcome of its command is unknown: " + status.message()
+                                    : "the task ended before its command started"));
         } else if (task.phase() == Phase.SHUTDOWN) {
-            warn("the command was stopped before its end, as when its node is drained");
+            warn("the command was stopped before it finished, for example because its node was drained");
         }
         return status.exitCode().orElse(ExitCode.ERROR.number());
     }
@@ -257,7 +254,7 @@ public final class RunCommand implements Callable<Integer>, Completed {
         context.terminal().err().println("warning: " + why);
     }
 
-    /** Also when the user wants no more of it. */
+    /** Removes the service. Also called when the user interrupts the command. */
     private void end(ClusterClient client, String id) {
         if (!remove) {
             return;
@@ -265,7 +262,7 @@ public final class RunCommand implements Callable<Integer>, Completed {
         try {
             client.removeServices(List.of(id));
         } catch (ClusterException left) {
-            warn("it is still there, stackctl service rm " + id + " removes it: " + left.getMessage());
+            warn("could not remove the one-off service (run stackctl service rm " + id + "): " + left.getMessage());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }

@@ -13,14 +13,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/** Finds the task whose container a command is for, by what users call it. */
+/** Resolves a service or task name to the task whose container a command should use. */
 public final class RunningTask {
-    /** Characters of an id at least: fewer are a slip. */
+    /** The minimum length of an ID prefix; anything shorter is probably a typo. */
     private static final int ID_LEAST = 4;
 
     private RunningTask() {}
 
-    /** {@code name}: a service, of which the first task that runs is meant; a task as {@code ps} or {@code docker ps} name it; or its id. */
+    /**
+     * {@code name} is a service (meaning its first running task), a task name as shown by {@code ps} or {@code docker
+     * ps}, or a task ID.
+     */
     public static Task find(ClusterClient client, String name)
             throws CommandException, ClusterException, InterruptedException {
         return find(client.tasks(Optional.empty(), List.of()).services(), name);
@@ -40,11 +43,10 @@ public final class RunningTask {
                 .min(Comparator.comparing((Task task) -> task.phase() != Phase.RUNNING)
                         .thenComparing(Task::slot)
                         .thenComparing(Task::born, Comparator.reverseOrder()))
-                .orElseThrow(() -> CommandException.error("no container of " + name
-                        + " runs now: stackctl service ps --no-trunc SERVICE shows its tasks, and why"));
+                .orElseThrow(() -> CommandException.error(name + " has no running container; to see why, run: stackctl service ps --no-trunc SERVICE"));
     }
 
-    /** A name comes before the beginning of an id, which has to be that of one task alone. */
+    /** A name takes precedence over an ID prefix, which must be unique. */
     private static List<Task> tasks(List<ServiceState> services, String name) throws CommandException {
         var named = tasks(services, (service, task) -> TaskNames.fits(name, service, task));
         if (!named.isEmpty() || name.length() < ID_LEAST) {
@@ -52,12 +54,12 @@ public final class RunningTask {
         }
         var begun = tasks(services, (_, task) -> task.id().value().startsWith(name));
         if (begun.size() > 1) {
-            throw CommandException.error("the IDs of several tasks begin with " + name + ": give more of it");
+            throw CommandException.error("several task IDs start with " + name + ": use a longer prefix");
         }
         return begun;
     }
 
-    /** {@code wanted}: by the service's name and the task. */
+    /** {@code wanted} receives the service's name and the task. */
     private static List<Task> tasks(List<ServiceState> services, BiPredicate<String, Task> wanted) {
         return services.stream()
                 .flatMap(service -> service.tasks().stream().filter(task -> wanted.test(service.name(), task)))

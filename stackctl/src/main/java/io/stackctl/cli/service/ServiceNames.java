@@ -9,11 +9,11 @@ import io.stackctl.diagnostic.Suggestion;
 import java.util.List;
 import java.util.Optional;
 
-/** Services by name or id. */
+/** Looks up services by name or ID. */
 final class ServiceNames {
     private ServiceNames() {}
 
-    /** The one of that name or id. */
+    /** Returns the service, or fails with a suggestion. */
     static ServiceState find(ClusterClient client, String nameOrId)
             throws CommandException, ClusterException, InterruptedException {
         var found = client.services(Optional.empty(), List.of(nameOrId)).services();
@@ -23,7 +23,7 @@ final class ServiceNames {
         return found.getFirst();
     }
 
-    /** Ends a command that did what it could for the others. */
+    /** Fails if any service was not found. Call it after handling the services that were found. */
     static void refuse(CommandContext context, ClusterClient client, List<String> missing)
             throws CommandException, ClusterException, InterruptedException {
         if (!missing.isEmpty()) {

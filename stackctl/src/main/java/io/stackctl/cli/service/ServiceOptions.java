@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** How a service is made or changed: the same for {@code service create} and {@code service update}. */
+/** The options shared by {@code service create} and {@code service update}. */
 final class ServiceOptions {
     @Mixin
     final WaitOptions wait = new WaitOptions();
@@ -24,10 +24,10 @@ final class ServiceOptions {
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to swarm agents")
     private boolean registryAuth;
 
-    @Option(names = "--allow-pending", description = "Accept also what no known node can take now")
+    @Option(names = "--allow-pending", description = "Proceed even if no known node can run some tasks; those tasks stay pending")
     private boolean allowPending;
 
-    /** {@code imageChosen}: whether the image is new, so that its digest is worth asking for. */
+    /** {@code imageChosen} is true if the image is new, so that its digest needs resolving. */
     Requests.Service question(CommandContext context, ServiceSpec spec, boolean imageChosen)
             throws CommandException, InterruptedException {
         var credentials = registryAuth

@@ -10,7 +10,7 @@ import io.stackctl.cli.wait.AwaitedService;
 import io.stackctl.cli.wait.DeployWait;
 import io.stackctl.cli.wait.WaitOptions;
 
-/** Waits for one service after it was made or changed. */
+/** Waits for a service to converge after it was created or updated. */
 final class ServiceWait {
     private final CommandContext context;
     private final ClusterClient client;
@@ -22,7 +22,7 @@ final class ServiceWait {
         this.options = options;
     }
 
-    /** {@code verb}: what was done, for the words. */
+    /** {@code verb} names the operation in progress messages. */
     ExitCode run(String verb, ServiceChanged changed) throws ClusterException, InterruptedException {
         return run(verb, changed, Expectation.of(changed));
     }

@@ -3,11 +3,13 @@ package io.stackctl.cli.service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 
-/** What users call tasks: {@code demo_web.1} as {@code ps} does, or with the id behind it as containers and logs do. */
+/**
+ * Matches task names: {@code demo_web.1} as in {@code ps}, or with the task ID appended as in container names and logs.
+ */
 final class TaskNames {
     private TaskNames() {}
 
-    /** Whether the name means the task. Ids may be cut, as they are in most output. */
+    /** Whether the name refers to the task. IDs may be truncated, as they are in most output. */
     static boolean fits(String name, String service, Task task) {
         if (!name.startsWith(service + ".")) {
             return false;

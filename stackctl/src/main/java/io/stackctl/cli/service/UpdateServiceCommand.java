@@ -15,13 +15,13 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl service update}. Its flags are those of {@link ServiceFlags}. */
 @Command(
-        description = "Update a service, and wait until it has converged",
+        description = "Update a service and wait for it to converge",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl service update --image redis:7.4 redis",
             "  stackctl service update --env-add LEVEL=debug --limit-memory 256m web",
             "",
-            "A change to a service of a stack is drift: diff shows it, the next deploy of the files takes it back."
+            "Changing a service that belongs to a stack causes drift: stackctl diff shows the change, and " + "the next deploy reverts it."
         })
 public final class UpdateServiceCommand implements Callable<Integer>, Completed {
     private final CommandContext context;
@@ -30,7 +30,7 @@ public final class UpdateServiceCommand implements Callable<Integer>, Completed 
     @Parameters(paramLabel = "SERVICE", description = "Name or ID of the service")
     private String service = "";
 
-    @Option(names = "--rollback", description = "Rollback to previous specification")
+    @Option(names = "--rollback", description = "Roll back to the previous specification")
     private boolean rollback;
 
     @Mixin

@@ -1,4 +1,4 @@
-/** Commands for services and the logs of their tasks. */
+/** Commands for services, their containers and their logs. */
 @NullMarked
 package io.stackctl.cli.service;
 

@@ -21,14 +21,14 @@ import picocli.CommandLine.Parameters;
 /** {@code stackctl abort}. */
 @Command(
         description =
-                "Take back a deploy that has not settled, such as a canary, and wait until the stack has converged",
+                "Abort a deploy that is still in progress or paused, such as a canary, and wait for the stack " + "to converge",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl abort demo",
             "",
-            "The services that the deploy changed return to the last revision that settled; only tasks of the new version are",
-            "replaced. Replica counts set with 'service scale' and manual changes to other services stay.",
-            "stackctl rollback goes back from a deploy that has settled."
+            "The services that the deploy changed return to the last settled revision; only tasks of the " + "new version are replaced.",
+            "Replica counts set with 'service scale' and manual changes to other services are kept.",
+            "To undo a deploy that has already finished, use stackctl rollback."
         })
 public final class AbortCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -82,12 +82,11 @@ public final class AbortCommand implements Callable<Integer> {
 
     private static StackRevision open(Stack stack) throws CommandException {
         var revision = stack.current()
-                .orElseThrow(() -> CommandException.error("stack " + stack.name() + " was never deployed"));
+                .orElseThrow(() -> CommandException.error("stack " + stack.name() + " has never been deployed"));
         return switch (revision.result()) {
             case ROLLING, PAUSED -> revision;
             case SETTLED, FAILED, SUPERSEDED ->
-                throw CommandException.error("nothing to abort: revision " + revision.number() + " of " + stack.name()
-                        + " has ended; go back from it with: stackctl rollback " + stack.name());
+                throw CommandException.error("nothing to abort: revision " + revision.number() + " of " + stack.name() + " has already finished; to undo it, run: stackctl rollback " + stack.name());
         };
     }
 }

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl deploy}. */
 @Command(
-        description = "Deploy a new stack or update an existing stack, and wait until it has converged",
+        description = "Deploy a new stack or update an existing stack, and wait for it to converge",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl deploy -c docker-compose.yml demo",
@@ -44,8 +44,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl deploy -c docker-compose.yml --canary 1 demo",
             "  stackctl deploy -c docker-compose.yml --plan 7d1c0a52b1e94f30 -m 'release 1.4.2' demo",
             "",
-            "Exit codes: 0 converged, or the canary serves; 3 rolled back; 4 failed, not rolled back; 5 timeout; 6 cannot be placed;",
-            "7 locked, stale plan or superseded; 130 interrupted. After 5 and 130 the rollout goes on in the cluster."
+            "Exit codes: 0 converged, or the canary is serving; 3 rolled back; 4 failed and not rolled " + "back; 5 timed out; 6 tasks cannot be placed; 7 stack locked, plan stale or deploy " + "superseded; 130 interrupted.",
+            "After exit code 5 or 130, the rollout continues in the cluster."
         })
 public final class DeployCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -65,32 +65,32 @@ public final class DeployCommand implements Callable<Integer> {
     @Option(
             names = "--plan",
             paramLabel = "ID",
-            description = "Apply exactly the plan that diff showed under this id, or end with 7 and change nothing")
+            description = "Apply exactly the plan with this ID, as shown by stackctl diff; if the plan is stale, change " + "nothing and exit with code 7")
     private String plan = "";
 
     @Option(
             names = {"-m", "--message"},
             paramLabel = "TEXT",
-            description = "A message for the history")
+            description = "Message to record in the stack's history")
     private String message = "";
 
     @Option(
             names = "--on-failure",
             paramLabel = "ACTION",
-            description = "rollback, pause or keep, instead of what each service's update_config says")
+            description = "Action if the deploy fails: rollback, pause or keep (default: as set in each service's update_config)")
     private StackRevision.@Nullable OnFailure onFailure;
 
     @Option(
             names = "--canary",
             paramLabel = "N",
             description =
-                    "Replace only so many tasks of each service that changes, in number or percent, until promote or abort")
+                    "Update only N tasks (a number or a percentage) of each changed service, then hold the " + "rollout until stackctl promote or stackctl abort")
     private @Nullable CanarySize canary;
 
-    @Option(names = "--keep", paramLabel = "N", description = "Revisions to keep for rollbacks (default: 10)")
+    @Option(names = "--keep", paramLabel = "N", description = "Number of revisions to keep for rollback (default: 10)")
     private int keep;
 
-    @Option(names = "--allow-pending", description = "Deploy also what no known node can take now")
+    @Option(names = "--allow-pending", description = "Deploy even if no known node can run some tasks; those tasks stay pending")
     private boolean allowPending;
 
     @Mixin
@@ -100,7 +100,7 @@ public final class DeployCommand implements Callable<Integer> {
         this.context = context;
     }
 
-    /** For {@code PlainLine}, which is quicker with methods than with fields. */
+    /** Used by {@code PlainLine}, for which reflective method calls are faster than field access. */
     StackInput input() {
         return input;
     }
@@ -110,7 +110,7 @@ public final class DeployCommand implements Callable<Integer> {
         StackNames.check(stack);
         report.check();
         if (keep < 0) {
-            throw CommandException.error("--keep takes a number of revisions, 1 or more");
+            throw CommandException.error("--keep must be a number of revisions, 1 or more");
         }
         var conduct = new Requests.Conduct(plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary));
         var libraries = LibrariesAhead.load(context.host());
@@ -164,13 +164,13 @@ public final class DeployCommand implements Callable<Integer> {
 
     private Deployed deploy(ClusterClient client, Requests.Deploy question, StackLock lock, ProgressPrinter printer)
             throws Exception {
-        var unknown = "interrupted: whether the manager took the deploy up, 'stackctl history " + stack + "' tells";
+        var unknown = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history " + stack + "'";
         try (var _ = interruption(printer, unknown)) {
             return client.deploy(question, lock);
         }
     }
 
-    /** The report is written however the deploy ends. */
+    /** Ensures that the report is written even if the deploy is interrupted. */
     private Interruption interruption(ProgressPrinter printer, String text) {
         return new Interruption(() -> {
             context.terminal().err().println("\n" + text);
@@ -178,7 +178,7 @@ public final class DeployCommand implements Callable<Integer> {
         });
     }
 
-    /** Warnings, then on stdout docker's lines; what stays as it is has none. */
+    /** Prints warnings, then Docker's progress lines on stdout. Unchanged objects get no line. */
     private void tell(Deployed deployed) {
         deployed.warnings().forEach(warning -> context.tell("WARNING: " + warning));
         deployed.steps().stream()
@@ -199,7 +199,7 @@ public final class DeployCommand implements Callable<Integer> {
         };
     }
 
-    /** Docker names the ids of services alone. */
+    /** Docker prints IDs only for services. */
     private static String withId(Subject subject) {
         return subject.kind() == ObjectKind.SERVICE && !subject.id().isEmpty()
                 ? subject + " (id: " + subject.id() + ")"

@@ -14,17 +14,17 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl diff}. */
 @Command(
-        description = "Show what a deploy would change, and what that does to the tasks; changes nothing",
+        description = "Show what a deploy would change and how it would affect tasks, without applying it",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl diff -c docker-compose.yml demo",
             "  stackctl diff -c docker-compose.yml --exit-code -o markdown demo",
             "",
-            "Exit codes: 0 shown; 2 with --exit-code when there are changes; 6 cannot be placed. The manager computes",
-            "the plan with the code that applies it: deploy --plan ID, with the same options, does exactly this."
+            "Exit codes: 0 success; 2 there are changes (with --exit-code); 6 tasks cannot be placed.",
+            "The manager computes the plan with the same code that applies it. To apply exactly this " + "plan, run stackctl deploy --plan ID with the same options."
         })
 public final class DiffCommand implements Callable<Integer> {
-    /** How a plan is printed. */
+    /** The output format of a plan. */
     public enum Look {
         TEXT,
         JSON,
@@ -39,16 +39,16 @@ public final class DiffCommand implements Callable<Integer> {
     @Mixin
     private final StackInput input = new StackInput();
 
-    @Option(names = "--allow-pending", description = "Show the plan also when no known node can take a task")
+    @Option(names = "--allow-pending", description = "Show the plan even if no known node can run some tasks")
     private boolean allowPending;
 
-    @Option(names = "--exit-code", description = "End with 2 when there are changes")
+    @Option(names = "--exit-code", description = "Exit with code 2 if there are changes")
     private boolean exitCode;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "text|json|markdown",
-            description = "Look of the plan (default: text)")
+            description = "Output format: text, json or markdown (default: text)")
     private Look look = Look.TEXT;
 
     @Option(
@@ -60,7 +60,7 @@ public final class DiffCommand implements Callable<Integer> {
         this.context = context;
     }
 
-    /** For {@code PlainLine}, which is quicker with methods than with fields. */
+    /** Used by {@code PlainLine}, for which reflective method calls are faster than field access. */
     StackInput input() {
         return input;
     }

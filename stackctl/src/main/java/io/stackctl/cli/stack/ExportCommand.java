@@ -10,13 +10,13 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl export}. */
 @Command(
-        description = "Output a stack as it is now as a Compose file",
+        description = "Print a stack's current configuration as a compose file",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl export demo > docker-compose.yml",
             "",
-            "Deploying the file changes nothing, and docker stack takes it too. Secrets and configs are external in it,",
-            "under their names in the cluster: their contents stay there. What no file can say is told on stderr."
+            "Deploying the exported file changes nothing, and docker stack accepts it too. Secrets and " + "configs are declared as external, under their names in the cluster; their contents are not " + "exported.",
+            "Settings that a compose file cannot express are reported on stderr."
         })
 public final class ExportCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -3,9 +3,9 @@ package io.stackctl.cli.stack;
 import io.stackctl.plan.FieldChange;
 import java.util.List;
 
-/** Hides the fields of a plan in which users put passwords, whatever the name or the value looks like. */
+/** Hides the free-text fields of a plan, where users may put passwords, regardless of their names or values. */
 final class FreeTextFields {
-    /** By the first word of a field's path. */
+    /** Matched against the first word of a field's path. */
     private static final List<String> ALWAYS = List.of(
             "environment",
             "command",

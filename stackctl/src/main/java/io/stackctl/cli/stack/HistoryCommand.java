@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl history}. */
 @Command(
-        description = "List the revisions of a stack that are kept, newest first",
+        description = "List the retained revisions of a stack, newest first",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl history demo", "  stackctl history --changes demo", "  stackctl history -o json demo"})
 public final class HistoryCommand implements Callable<Integer> {
@@ -26,7 +26,7 @@ public final class HistoryCommand implements Callable<Integer> {
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
     private String stack = "";
 
-    @Option(names = "--changes", description = "Show what each revision changed against the one before")
+    @Option(names = "--changes", description = "Show what each revision changed from the previous one")
     private boolean changes;
 
     @Mixin

@@ -10,13 +10,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What is left of tasks that are all to end.
+ * Summarizes the tasks that are being stopped but are still alive.
  *
- * @param mayEnd some are on nodes that can hear it
- * @param downNodes names of the nodes of the others
+ * @param mayEnd whether any of them is on a node that can receive the stop request
+ * @param downNodes the names of the down nodes that hold the other tasks
  */
 record LastTasks(boolean mayEnd, SortedSet<String> downNodes) {
-    /** {@code ending}: whether a service's tasks are to end. */
+    /** {@code ending} selects the services whose tasks are being stopped. */
     static LastTasks of(StackStatus status, Predicate<ServiceState> ending) {
         boolean mayEnd = false;
         var down = new TreeSet<String>();

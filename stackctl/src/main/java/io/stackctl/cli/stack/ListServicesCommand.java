@@ -34,7 +34,7 @@ public final class ListServicesCommand implements Callable<Integer> {
         this.context = context;
     }
 
-    /** No field, for Java calls a method sooner than it sets a field by its name. */
+    /** A setter, because a reflective method call starts faster than reflective field access. */
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
     void setStack(String name) {
         stack = name;

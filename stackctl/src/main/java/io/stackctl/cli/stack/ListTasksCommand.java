@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl ps demo",
             "  stackctl ps --filter desired-state=running --no-trunc demo",
             "",
-            "Errors are never cut. On a terminal IDs are, unless --no-trunc says otherwise."
+            "Error messages are never truncated. On a terminal, IDs are truncated unless you pass --no-trunc."
         })
 public final class ListTasksCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -36,7 +36,7 @@ public final class ListTasksCommand implements Callable<Integer> {
         this.context = context;
     }
 
-    /** No field, for Java calls a method sooner than it sets a field by its name. */
+    /** A setter, because a reflective method call starts faster than reflective field access. */
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
     void setStack(String name) {
         stack = name;

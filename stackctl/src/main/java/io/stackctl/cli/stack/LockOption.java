@@ -11,16 +11,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
-/** How a command that changes whole stacks waits for others that do. */
+/** The {@code --lock-wait} option of commands that lock whole stacks. */
 final class LockOption {
     @Option(
             names = "--lock-wait",
             paramLabel = "DURATION",
-            description = "How long to wait while somebody else deploys, rolls back or removes the stack, such as 90s;"
-                    + " 0 ends with 7 at once (default: 10m)")
+            description = "How long to wait for another deploy, rollback or removal of the stack to finish, e.g. 90s; " + "with 0, exit immediately with code 7 if the stack is locked (default: 10m)")
     private Duration wait = Limits.LOCK_WAIT;
 
-    /** {@code say}: for those who watch. */
+    /** {@code say} receives progress messages while waiting. */
     StackLock take(
             CommandContext context, ClusterClient client, List<String> stacks, String purpose, Consumer<String> say)
             throws ClusterException, InterruptedException {

@@ -16,14 +16,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/** What a command that takes names of stacks and of services did, and what it waits for then: each stack as a whole. */
+/**
+ * Reports the result of an operation on stacks and services, and waits for it. A service that belongs to a stack is
+ * awaited with its whole stack.
+ */
 final class OperatedNames {
     private OperatedNames() {}
 
-    /** One wait. */
+    /** A stack or service to wait for. */
     record Target(Awaited awaited, Expectation expected) {}
 
-    /** {@code done}: such as {@code Stopping}; {@code already}: such as {@code is stopped already}; empty to say nothing. */
+    /**
+     * Prints a line per service. {@code done} is a verb such as {@code Stopping}. {@code already} describes an
+     * unchanged service, such as {@code is already stopped}; if it is empty, unchanged services are not reported.
+     */
     static void tell(CommandContext context, Operated operated, String done, String already) {
         for (var service : operated.services()) {
             if (service.changed()) {
@@ -35,12 +41,12 @@ final class OperatedNames {
         context.terminal().flush();
     }
 
-    /** {@code verb}: for the words of the wait. */
+    /** {@code verb} names the operation in progress messages. */
     static List<Target> targets(Operated operated, String verb) {
         return targets(operated, verb, true);
     }
 
-    /** {@code mayGoBack}: having gone back to an older spec is no failure. */
+    /** If {@code mayGoBack} is set, returning to an older spec does not count as a failure. */
     static List<Target> targets(Operated operated, String verb, boolean mayGoBack) {
         var targets = new LinkedHashMap<String, Target>();
         for (var service : operated.services()) {
@@ -52,7 +58,7 @@ final class OperatedNames {
                     new Target(
                             awaited,
                             // A stack that fails gets a new revision. Its current one may restore a canary that
-                            // outlived a cancelled deploy.
+                            // outlived a canceled deploy.
                             mayGoBack || service.stack().isPresent()
                                     ? expectation(operated, service).goingBack()
                                     : expectation(operated, service)));
@@ -60,7 +66,7 @@ final class OperatedNames {
         return new ArrayList<>(targets.values());
     }
 
-    /** Follows each stack, and each service by itself, until it is as it should be. */
+    /** Waits for each stack and standalone service to converge, in turn. */
     static int await(CommandContext context, ClusterClient client, WaitOptions wait, List<Target> targets)
             throws ClusterException, InterruptedException {
         for (var target : targets) {

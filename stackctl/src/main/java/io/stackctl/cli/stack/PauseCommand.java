@@ -11,18 +11,18 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl service pause}. */
 @Command(
-        description = "Pause the updates of services: no more tasks are replaced",
+        description = "Pause the rolling update of services, so that no more tasks are replaced",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl service pause demo_web",
             "  stackctl service pause demo",
             "",
-            "What is being replaced in this moment is brought to its end. A deploy that waits for it goes on waiting."
+            "Task replacements already in progress are completed. A deploy that is waiting for the update " + "keeps waiting."
         })
 public final class PauseCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "SERVICE|STACK", description = "Names of stacks, names or IDs of services")
+    @Parameters(arity = "1..*", paramLabel = "SERVICE|STACK", description = "Stack names, or service names or IDs")
     private List<String> names = new ArrayList<>();
 
     public PauseCommand(CommandContext context) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A plan as one JSON document. Values that may be secret are left out of it. */
+/** Renders a plan as a JSON document, omitting values that may be secret. */
 final class PlanJson {
     private final LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
 

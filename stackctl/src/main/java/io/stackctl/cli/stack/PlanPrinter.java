@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A plan for people: a line for each object that changes, its fields below, and what it comes to. */
+/** Renders a plan as text: a line for each changed object, its changed fields, and a summary. */
 public final class PlanPrinter {
     private static final int OBJECT_WIDTH = 23;
     private static final int FIELD_WIDTH = 12;
@@ -37,7 +37,7 @@ public final class PlanPrinter {
                 .toList();
     }
 
-    /** {@code notes}: lines of the files' own, which stand with the other warnings. */
+    /** {@code notes} are messages about the compose files, printed with the other warnings. */
     public static String text(Preview preview, List<String> notes) {
         return new PlanPrinter(preview, notes, UnaryOperator.identity())
                 .print().stream().map(TerminalText::singleLine).collect(Collectors.joining("\n", "", "\n"));
@@ -84,7 +84,7 @@ public final class PlanPrinter {
                 object(
                         "-",
                         subject,
-                        (tasks == 0 ? "" : count(tasks, "task", "tasks") + " stopped ") + "(left the file; --prune)");
+                        (tasks == 0 ? "" : count(tasks, "task", "tasks") + " stopped ") + "(no longer in the compose file; --prune)");
             case PlanStep.NewVersion(var subject, var before, var after, var usedBy) ->
                 object(
                         "~",
@@ -97,7 +97,7 @@ public final class PlanPrinter {
             }
             case PlanStep.Keep(var subject, var reason) -> {
                 if (reason == PlanStep.Keep.Reason.LEFT_FILE) {
-                    object("=", subject, "kept: it left the file, and --prune was not given");
+                    object("=", subject, "kept: no longer in the compose file; use --prune to remove it");
                 }
             }
         }
@@ -117,7 +117,7 @@ public final class PlanPrinter {
         lines.add("    " + line(redaction.apply(field)));
     }
 
-    /** A field with its value before and after. */
+    /** Formats a field with its old and new values. */
     static String line(FieldChange field) {
         var values = switch (field.kind()) {
             case ADDED -> "+ " + (field.hidden() ? "(hidden)" : field.after().orElse(""));
@@ -133,8 +133,8 @@ public final class PlanPrinter {
     static String effect(Effect effect) {
         return switch (effect) {
             case Effect.InPlace() -> "in place: no task restarts";
-            case Effect.Resumed() -> "the paused rollout goes on";
-            case Effect.Remade() -> "made anew; nothing uses it";
+            case Effect.Resumed() -> "the paused rollout resumes";
+            case Effect.Remade() -> "recreated; not in use";
             case Effect.Scaled(int from, int to) -> "scaled from " + from + " to " + to;
             case Effect.TasksReplaced(int tasks, var order, int parallelism, boolean forced) ->
                 count(tasks, "task", "tasks") + " replaced, "
@@ -149,11 +149,7 @@ public final class PlanPrinter {
 
     private void drift() {
         for (var drift : plan.drift()) {
-            lines.add("! drift: " + drift.service() + " "
-                    + drift.field()
-                            .map(redaction)
-                            .map(this::drift)
-                            .orElse("was removed by itself, revision " + plan.from() + " has it"));
+            lines.add("! drift: " + drift.service() + " " + drift.field().map(redaction).map(this::drift).orElse("was removed manually, but is part of revision " + plan.from()));
         }
     }
 
@@ -174,7 +170,7 @@ public final class PlanPrinter {
         if (!nodes.isEmpty() || waiting.isEmpty()) {
             lines.add("Placement: ok" + (nodes.isEmpty() ? "" : " (" + nodes + ")"));
         }
-        waiting.forEach(wait -> lines.add("! placement: %s of %s would wait: %s"
+        waiting.forEach(wait -> lines.add("! placement: %s of %s would stay pending: %s"
                 .formatted(count(wait.tasks(), "task", "tasks"), wait.service(), wait.reason())));
     }
 

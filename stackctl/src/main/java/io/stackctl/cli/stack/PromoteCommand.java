@@ -13,18 +13,18 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl promote}. */
 @Command(
-        description = "Let a canary go on to all tasks, and wait until they have converged",
+        description = "Promote a canary: update the remaining tasks and wait for them to converge",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl deploy -c docker-compose.yml --canary 1 demo",
             "  stackctl promote demo",
             "",
-            "stackctl abort goes back instead. The exit codes are those of deploy."
+            "To discard the canary instead, use stackctl abort. The exit codes are the same as for stackctl deploy."
         })
 public final class PromoteCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "STACK|SERVICE", description = "Names of stacks, names or IDs of services")
+    @Parameters(arity = "1..*", paramLabel = "STACK|SERVICE", description = "Stack names, or service names or IDs")
     private List<String> names = new ArrayList<>();
 
     @Mixin

@@ -20,35 +20,35 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl rebalance}. */
 @Command(
-        description = "Move tasks to nodes that have fewer of them, such as after a node came back",
+        description = "Spread tasks evenly across nodes, for example after a node returns",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl rebalance --dry-run",
             "  stackctl rebalance shop",
             "",
-            "Tasks are replaced as an update of their service replaces them: as many at a time, and in its order. Those with a named volume on",
-            "their node stay with it."
+            "Tasks are replaced as in a rolling update, with the parallelism and order of their service.",
+            "Tasks that use a named volume on their node are not moved."
         })
 public final class RebalanceCommand implements Callable<Integer> {
     private static final Duration LOOK = Duration.ofMillis(500);
 
     private final CommandContext context;
 
-    @Parameters(arity = "0..*", paramLabel = "STACK|SERVICE", description = "Only these (default: all)")
+    @Parameters(arity = "0..*", paramLabel = "STACK|SERVICE", description = "Stacks or services to rebalance (default: all)")
     private List<String> names = List.of();
 
-    @Option(names = "--dry-run", description = "Only show what would move")
+    @Option(names = "--dry-run", description = "Show which tasks would move, without moving them")
     private boolean dryRun;
 
     @Option(
             names = {"-d", "--detach"},
-            description = "Do not wait until all have moved")
+            description = "Exit immediately instead of waiting for the tasks to move")
     private boolean detach;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to wait (default: ${DEFAULT-VALUE})",
+            description = "How long to wait for the tasks to move (default: ${DEFAULT-VALUE})",
             defaultValue = "10m")
     private Duration timeout = Duration.ofMinutes(10);
 
@@ -65,7 +65,7 @@ public final class RebalanceCommand implements Callable<Integer> {
                 context.printLine(move.name() + ": " + move.from() + " -> " + move.to());
             }
             if (rebalanced.moves().isEmpty()) {
-                context.tell("nothing to move: no task would get a better place");
+                context.tell("nothing to move: no task would get a better placement");
             }
             context.terminal().flush();
             return (dryRun || detach ? ExitCode.SUCCESS : await(client, rebalanced.moves())).number();
@@ -82,16 +82,14 @@ public final class RebalanceCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS;
             }
             if (System.nanoTime() - end > 0) {
-                context.tell("timeout: " + left.size() + " of " + moves.size()
-                        + " tasks have not moved yet, " + left.getFirst().name()
-                        + " among them; they go on all the same");
+                context.tell("timeout: " + left.size() + " of " + moves.size() + " tasks have not moved yet, including " + left.getFirst().name() + "; the rebalance continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
             TimeUnit.NANOSECONDS.sleep(LOOK.toNanos());
         }
     }
 
-    /** Another task of its slot runs; or nobody wants one there any more. */
+    /** True once a different task is running in the slot, or the slot is no longer needed. */
     private static boolean hasMoved(List<ServiceState> services, Move move) {
         var ofSlot = services.stream()
                 .flatMap(service -> service.tasks().stream()

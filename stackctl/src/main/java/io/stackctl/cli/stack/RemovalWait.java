@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Follows removals until the last task is gone. Tasks on nodes that are down are named, and do not hold it up. */
+/** Waits until all tasks of removed stacks are gone. Nodes that are down are reported and not waited for. */
 public final class RemovalWait {
     private final CommandContext context;
     private final ClusterClient client;
@@ -53,8 +53,7 @@ public final class RemovalWait {
         while (true) {
             Optional<Duration> left = timeLeft();
             if (left.filter(Duration::isZero).isPresent()) {
-                context.tell("timeout after " + Durations.brief(options.timeout) + ": stack " + stack
-                        + " is still being removed; the removal goes on in the cluster");
+                context.tell("timeout after " + Durations.brief(options.timeout) + ": stack " + stack + " is still being removed; the removal continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
             Duration wait =
@@ -68,7 +67,8 @@ public final class RemovalWait {
             if (now.revision().compareTo(revision) < 0) {
                 continue;
             }
-            // A stack that rolls again is a new one of that name: the old one's removal goes on beside it.
+            // Any other phase means that the stack is gone or was deployed again; the old removal then continues
+            // alongside the new stack.
             if (now.phase() != StackPhase.REMOVING) {
                 return ExitCode.SUCCESS;
             }
@@ -84,16 +84,14 @@ public final class RemovalWait {
         if (left.mayEnd() || left.downNodes().isEmpty()) {
             return false;
         }
-        context.tell("tasks of " + status.name() + " remain on nodes that are down, and end when those return: "
-                + String.join(", ", left.downNodes()));
+        context.tell("tasks of " + status.name() + " remain on nodes that are down, and will stop when those nodes return: " + String.join(", ", left.downNodes()));
         return true;
     }
 
     private void interrupted(String stack) {
         context.terminal()
                 .err()
-                .println("\ninterrupted: the removal of " + stack + " goes on in the cluster. Wait for it again with:"
-                        + " stackctl rm " + stack);
+                .println("\ninterrupted: the removal of " + stack + " continues in the cluster. Wait for it again with: stackctl rm " + stack);
     }
 
     private Optional<Duration> timeLeft() {

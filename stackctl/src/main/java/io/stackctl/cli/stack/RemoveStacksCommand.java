@@ -24,15 +24,15 @@ import picocli.CommandLine.Parameters;
             "  stackctl rm demo",
             "  stackctl rm --detach demo shop",
             "",
-            "Waits until the last task has ended. Named volumes and external objects are never removed."
+            "Waits until all tasks have stopped. Named volumes and external objects are never removed."
         })
 public final class RemoveStacksCommand implements Callable<Integer> {
-    /** Docker's order. */
+    /** The order in which Docker prints removed objects. */
     private static final List<String> KINDS = List.of("service", "secret", "config", "network");
 
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "STACK", description = "Names of stacks")
+    @Parameters(arity = "1..*", paramLabel = "STACK", description = "Stack names")
     private List<String> stacks = new ArrayList<>();
 
     @Mixin
@@ -68,7 +68,7 @@ public final class RemoveStacksCommand implements Callable<Integer> {
         }
     }
 
-    /** Holds the lock no longer than that: a deploy builds beside a stack that is on its way out. */
+    /** Holds the lock only for the request, because a new deploy can run while the old stack is being removed. */
     private Removed remove(ClusterClient client) throws Exception {
         var printer = wait.printer(context, stacks.getFirst());
         try (var lock = locking.take(

@@ -13,23 +13,23 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** A report for the pipeline, written whatever the deploy comes to. */
+/** The {@code --report} option: a JUnit report for CI, written whatever the outcome of the deploy. */
 final class ReportOption {
     private static final String JUNIT = "junit=";
 
     @Option(
             names = "--report",
             paramLabel = "junit=FILE",
-            description = "Write a report with one test case a service, also when the deploy fails")
+            description = "Write a JUnit XML report with one test case per service, even if the deploy fails")
     private String report = "";
 
     void check() throws CommandException {
         if (!report.isEmpty() && (!report.startsWith(JUNIT) || report.length() == JUNIT.length())) {
-            throw CommandException.error("invalid argument \"" + report + "\" for \"--report\" flag: write junit=FILE");
+            throw CommandException.error("invalid argument \"" + report + "\" for \"--report\" flag: expected junit=FILE");
         }
     }
 
-    /** {@code services}: of the files, by short name. */
+    /** {@code services} are the short names of the services in the compose files. */
     ProgressPrinter around(CommandContext context, ProgressPrinter look, String stack, List<String> services) {
         return report.isEmpty() ? look : ProgressPrinters.reporting(look, stack, services, all -> write(context, all));
     }
@@ -39,9 +39,9 @@ final class ReportOption {
         try {
             Files.writeString(Path.of(file), all.xml());
         } catch (IOException failure) {
-            context.tell("the report cannot be written to " + file + ": " + FileErrors.reason(failure));
+            context.tell("cannot write the report to " + file + ": " + FileErrors.reason(failure));
         } catch (InvalidPathException notPath) {
-            context.tell("the report cannot be written to " + file + ": this is no path");
+            context.tell("cannot write the report to " + file + ": invalid path");
         }
     }
 }

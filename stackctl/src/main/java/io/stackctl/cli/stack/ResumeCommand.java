@@ -13,17 +13,17 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl service resume}. */
 @Command(
-        description = "Resume the updates of services that were paused, and wait until they have converged",
+        description = "Resume paused rolling updates and wait for the services to converge",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl service resume demo_web",
             "",
-            "Also one that was paused because tasks failed: its other tasks are tried again."
+            "This also resumes an update that was paused because tasks failed; the update continues with " + "the remaining tasks."
         })
 public final class ResumeCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "SERVICE|STACK", description = "Names of stacks, names or IDs of services")
+    @Parameters(arity = "1..*", paramLabel = "SERVICE|STACK", description = "Stack names, or service names or IDs")
     private List<String> names = new ArrayList<>();
 
     @Mixin

@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** What the revisions of a stack changed, in lines for people. Values that may be secret are left out. */
+/** Describes what each revision of a stack changed, omitting values that may be secret. */
 public final class RevisionChanges {
-    /** A label that Docker gives each service: it would tell of the image twice. */
+    /** Docker adds this label to every service; showing it would report an image change twice. */
     private static final String IMAGE_AS_WRITTEN = " com.docker.stack.image";
 
     private final StackSpec before;
@@ -32,7 +32,10 @@ public final class RevisionChanges {
         this.after = after;
     }
 
-    /** By the number of the revision, against the kept one before it. The oldest has nothing to be compared with. */
+    /**
+     * Returns the changes by revision number, each relative to the previous retained revision. The oldest revision has
+     * no baseline.
+     */
     public static Map<Long, List<String>> of(ClusterClient client, Stack stack)
             throws ClusterException, InterruptedException {
         var changes = new TreeMap<Long, List<String>>();
@@ -41,7 +44,7 @@ public final class RevisionChanges {
             var spec = client.revisions().describe(stack.name(), revision.number());
             changes.put(
                     revision.number(),
-                    before.map(old -> between(old, spec)).orElse(List.of("the oldest that is kept")));
+                    before.map(old -> between(old, spec)).orElse(List.of("oldest retained revision")));
             before = Optional.of(spec);
         }
         return changes;
@@ -63,7 +66,7 @@ public final class RevisionChanges {
                 .toList();
     }
 
-    /** {@code fields}: lines for what differs inside of two that do. */
+    /** {@code fields} describes the differences between two versions of an object. */
     private <T> void compare(
             String kind,
             Function<StackSpec, List<T>> of,

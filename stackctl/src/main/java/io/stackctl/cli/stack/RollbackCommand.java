@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl rollback}. */
 @Command(
-        description = "Take a whole stack back to an earlier revision, and wait until it has converged",
+        description = "Roll back a stack to an earlier revision and wait for it to converge",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl rollback demo",
             "  stackctl rollback --to 42 -m 'checkout is slow' demo",
             "",
-            "Services with their images, and the secrets and configs they had, go back together, as a new revision.",
-            "Exit codes: 0 converged; 4 failed; 5 timeout; 6 cannot be placed; 7 locked or superseded; 130 interrupted."
+            "Services, their images, and their secrets and configs are rolled back together, as a new revision.",
+            "Exit codes: 0 converged; 4 failed; 5 timed out; 6 tasks cannot be placed; 7 stack locked or " + "rollback superseded; 130 interrupted."
         })
 public final class RollbackCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -36,13 +36,13 @@ public final class RollbackCommand implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "N",
-            description = "Revision to restore (default: the newest before the current one that settled)")
+            description = "Revision to restore (default: the latest settled revision before the current one)")
     private long to;
 
     @Option(
             names = {"-m", "--message"},
             paramLabel = "TEXT",
-            description = "A message for the history")
+            description = "Message to record in the stack's history")
     private String message = "";
 
     @Option(names = "--allow-pending", description = "Roll back even if no known node can run some tasks")
@@ -62,7 +62,7 @@ public final class RollbackCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         StackNames.check(stack);
         if (to < 0) {
-            throw CommandException.error("--to takes the number of a revision, as history shows it");
+            throw CommandException.error("--to must be a revision number, as shown by stackctl history");
         }
         var printer = wait.printer(context, stack);
         try (var client = context.connect();

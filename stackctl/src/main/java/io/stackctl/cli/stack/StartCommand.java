@@ -13,18 +13,18 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl start} and {@code stackctl service start}. */
 @Command(
-        description = "Start stacks or services that were stopped, and wait until their tasks serve",
+        description = "Start stopped stacks or services and wait until their tasks are serving",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl start demo",
             "  stackctl start demo_worker demo_mail",
             "",
-            "Each service has as many tasks as before, or as it was told meanwhile."
+            "Each service returns to its previous replica count, unless it was scaled while stopped."
         })
 public final class StartCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "STACK|SERVICE", description = "Names of stacks, names or IDs of services")
+    @Parameters(arity = "1..*", paramLabel = "STACK|SERVICE", description = "Stack names, or service names or IDs")
     private List<String> names = new ArrayList<>();
 
     @Mixin
@@ -38,7 +38,7 @@ public final class StartCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var started = client.operations().operate(Operation.START, names);
-            OperatedNames.tell(context, started, "Starting", "is started already");
+            OperatedNames.tell(context, started, "Starting", "is already started");
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }

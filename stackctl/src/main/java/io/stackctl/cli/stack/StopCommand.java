@@ -13,19 +13,19 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl stop} and {@code stackctl service stop}. */
 @Command(
-        description = "Stop the tasks of stacks or services, and wait until the last has ended",
+        description = "Stop all tasks of stacks or services and wait for them to exit",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl stop demo",
             "  stackctl stop demo_worker demo_mail",
             "",
-            "The cluster remembers how many tasks there were: stackctl start brings them back, and so does a deploy.",
-            "Networks, secrets, configs, volumes and published ports stay."
+            "Replica counts are remembered: stackctl start or the next deploy starts the tasks again.",
+            "Networks, secrets, configs, volumes and published ports are kept."
         })
 public final class StopCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "STACK|SERVICE", description = "Names of stacks, names or IDs of services")
+    @Parameters(arity = "1..*", paramLabel = "STACK|SERVICE", description = "Stack names, or service names or IDs")
     private List<String> names = new ArrayList<>();
 
     @Mixin
@@ -39,7 +39,7 @@ public final class StopCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var stopped = client.operations().operate(Operation.STOP, names);
-            OperatedNames.tell(context, stopped, "Stopping", "is stopped already");
+            OperatedNames.tell(context, stopped, "Stopping", "is already stopped");
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }

@@ -19,7 +19,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Follows what was stopped until its last task has ended. Tasks on nodes that are down are named, and do not hold it up. */
+/**
+ * Waits until all tasks of a stopped stack or service have exited. Nodes that are down are reported and not waited for.
+ */
 final class StopWait {
     private final CommandContext context;
     private final ClusterClient client;
@@ -48,8 +50,7 @@ final class StopWait {
         while (true) {
             Optional<Duration> left = timeLeft();
             if (left.filter(Duration::isZero).isPresent()) {
-                context.tell("timeout after " + Durations.brief(options.timeout) + ": tasks of " + stopped.name()
-                        + " still run; they are stopped all the same. Follow it with: " + stopped.follow());
+                context.tell("timeout after " + Durations.brief(options.timeout) + ": tasks of " + stopped.name() + " are still running; the cluster continues to stop them. Check progress with: " + stopped.follow());
                 return ExitCode.TIMEOUT;
             }
             Duration wait =
@@ -67,7 +68,7 @@ final class StopWait {
                     List.of(),
                     context.clock().instant(),
                     left);
-            // What somebody else started again meanwhile is not waited for.
+            // Do not wait for services that another client has started again.
             var last = LastTasks.of(status.get(), service -> service.service().stopped());
             if (!last.mayEnd()) {
                 tell(stopped, last);
@@ -85,16 +86,14 @@ final class StopWait {
 
     private void tell(Awaited stopped, LastTasks last) {
         if (!last.downNodes().isEmpty()) {
-            context.tell("tasks of " + stopped.name() + " remain on nodes that are down, and end when those return: "
-                    + String.join(", ", last.downNodes()));
+            context.tell("tasks of " + stopped.name() + " remain on nodes that are down, and will stop when those nodes return: " + String.join(", ", last.downNodes()));
         }
     }
 
     private void interrupted(Awaited stopped) {
         context.terminal()
                 .err()
-                .println("\ninterrupted: the tasks of " + stopped.name() + " are stopped all the same. Follow it with: "
-                        + stopped.follow());
+                .println("\ninterrupted: the cluster continues to stop the tasks of " + stopped.name() + ". Check progress with: " + stopped.follow());
     }
 
     private Optional<Duration> timeLeft() {

@@ -1,4 +1,4 @@
-/** Commands for stacks: deploy, diff, rm, rollback, history, and their lists. */
+/** Stack commands: deploy, diff, rm, rollback, history, and the list commands. */
 @NullMarked
 package io.stackctl.cli.stack;
 

@@ -4,12 +4,12 @@ import io.stackctl.cli.command.CommandException;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Where a new node listens, where others reach it, and whether it takes tasks. */
+/** The listen address, advertised address and availability of a new node. */
 final class AddressOptions {
     @Option(
             names = "--advertise-addr",
             paramLabel = "IP|INTERFACE[:PORT]",
-            description = "Advertised address: where other nodes reach this one")
+            description = "Address advertised to other nodes")
     String advertise = "";
 
     @Option(
@@ -20,7 +20,7 @@ final class AddressOptions {
 
     @Option(
             names = "--availability",
-            paramLabel = "WHICH",
+            paramLabel = "AVAILABILITY",
             description = "Availability of the node: active, pause or drain (default: active)")
     String availability = "active";
 

@@ -18,14 +18,14 @@ import picocli.CommandLine.Option;
 
 /** {@code stackctl cluster backup}. */
 @Command(
-        description = "Write everything that the cluster knows to a sealed file",
+        description = "Back up the cluster state to an encrypted file",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl cluster backup",
             "  stackctl cluster backup -o /backup/today.backup --passphrase-file /etc/stackctl/passphrase",
             "",
-            "Stacks, their history, secrets, configs, nodes, join tokens and the key of the cluster's root are in it;",
-            "named volumes are not. The cluster goes on meanwhile. A file that is there is never overwritten."
+            "The backup contains stacks and their history, secrets, configs, nodes, join tokens and the " + "root CA key. It does not contain named volumes.",
+            "The cluster keeps running during the backup. An existing file is never overwritten."
         })
 public final class BackupClusterCommand implements Callable<Integer> {
     private static final DateTimeFormatter STAMP =
@@ -36,7 +36,7 @@ public final class BackupClusterCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "Where to write it (default: stackctl-TIME.backup in this folder)")
+            description = "File to write (default: stackctl-TIME.backup in the current directory)")
     private String output = "";
 
     @Mixin
@@ -59,7 +59,7 @@ public final class BackupClusterCommand implements Callable<Integer> {
                 tell(name, label, size);
             }
         } catch (FileAlreadyExistsException there) {
-            throw CommandException.error(name + " is there already, and a backup never overwrites: name another file");
+            throw CommandException.error(name + " already exists, and a backup never overwrites a file: choose another name with -o");
         } catch (IOException failure) {
             throw CommandException.error("cannot write " + name + ": " + FileErrors.reason(failure));
         }
@@ -68,18 +68,16 @@ public final class BackupClusterCommand implements Callable<Integer> {
     }
 
     private void tell(String name, Label label, long size) {
-        context.tell("cluster " + label.cluster() + " at revision " + label.revision() + ", " + size + " bytes: "
-                + contents(label) + ", join tokens and the key of the cluster's root");
+        context.tell("cluster " + label.cluster() + " at revision " + label.revision() + ", " + size + " bytes: " + contents(label) + ", join tokens and the root CA key");
         context.tell("");
-        context.tell("To restore it on a machine that is in no cluster, run there:");
+        context.tell("To restore it, run this command on a host that is not part of a cluster:");
         context.tell("");
         context.tell("    stackctl cluster restore --advertise-addr ADDRESS " + name);
         context.tell("");
-        context.tell("Keep the passphrase apart from the file: nobody can read it without, and whoever has both has the"
-                + " cluster.");
+        context.tell("Store the passphrase separately from the file. The backup cannot be read without it, and " + "anyone who has both controls the cluster.");
     }
 
-    /** Such as {@code 3 nodes, 1 stack, ...}. */
+    /** Returns a summary such as {@code 3 nodes, 1 stack, ...}. */
     static String contents(Label label) {
         return String.join(
                 ", ",

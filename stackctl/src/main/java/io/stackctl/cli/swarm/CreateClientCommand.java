@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl swarm client create}. */
 @Command(
-        description = "Make a certificate with which a tool reaches the swarm by tcp://...",
+        description = "Create a client certificate for connecting to the swarm over tcp://",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl swarm client create ci -o ci.pem",
@@ -31,27 +31,27 @@ import picocli.CommandLine.Parameters;
             "  stackctl swarm client create laptop --docker-certs ~/.docker",
             "  docker --tlsverify -H tcp://manager1:2376 service ls",
             "",
-            "Docker's tools need a port that the daemon opens when it is told to: stackd --docker-listen 2376.",
-            "The key is made where this runs, and nobody else gets it. The file holds the certificate, the key, and the roots of",
-            "the swarm; whoever has it may do what root may do on a manager. It ends with its time, when it is revoked",
-            "(swarm client rm), or when the root of the swarm is rotated (swarm ca --rotate)."
+            "To use Docker's tools, open their port by starting the daemon with stackd --docker-listen 2376.",
+            "The private key is generated locally and is never sent to the cluster.",
+            "The file contains the certificate, its key and the swarm's root certificates. Anyone who has " + "it has the same access as root on a manager.",
+            "The certificate is valid until it expires, it is revoked (swarm client rm), or the root CA " + "is rotated (swarm ca --rotate)."
         })
 public final class CreateClientCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "NAME", description = "What to call it, such as the one who uses it")
+    @Parameters(paramLabel = "NAME", description = "Name of the certificate, such as its user or purpose")
     private String name = "";
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "Where to write it; only you may read it (default: NAME.pem in this folder, - for stdout)")
+            description = "File to write, readable only by you, or - for stdout (default: NAME.pem in the current directory)")
     private String output = "";
 
     @Option(
             names = "--docker-certs",
-            paramLabel = "FOLDER",
-            description = "Write it for Docker's tools: ca.pem, cert.pem and key.pem in this folder")
+            paramLabel = "DIR",
+            description = "Write ca.pem, cert.pem and key.pem to this directory, for use with Docker's tools")
     private String dockerFolder = "";
 
     @Mixin
@@ -69,7 +69,7 @@ public final class CreateClientCommand implements Callable<Integer> {
         }
         if (output.equals("-")) {
             if (context.terminal().outIsTerminal()) {
-                throw CommandException.error("a private key is not printed on a terminal: name a file, or a pipe");
+                throw CommandException.error("refusing to print a private key to a terminal: specify a file with -o, or redirect the output");
             }
             try (var client = context.connect()) {
                 context.print(client.certificates().issue(name, life).text());
@@ -84,7 +84,7 @@ public final class CreateClientCommand implements Callable<Integer> {
             fresh.keep();
             context.tell(ContextCertificate.told(issued.client()));
         } catch (FileAlreadyExistsException there) {
-            throw CommandException.error(file + " is there already: name another file with -o");
+            throw CommandException.error(file + " already exists: choose another file with -o");
         } catch (IOException failure) {
             throw CommandException.error("cannot write " + file + ": " + FileErrors.reason(failure));
         }
@@ -92,7 +92,7 @@ public final class CreateClientCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** All places are taken before anything is asked, so that no certificate is made in vain. */
+    /** Opens all three files before sending the request, so that no certificate is issued that cannot be saved. */
     private int writeForDocker(Path folder, Duration life) throws Exception {
         if (!output.isEmpty()) {
             throw CommandException.error("conflicting options: cannot specify both --output and --docker-certs");
@@ -112,9 +112,9 @@ public final class CreateClientCommand implements Callable<Integer> {
                 context.tell(ContextCertificate.told(issued.client()));
             }
         } catch (FileAlreadyExistsException there) {
-            throw CommandException.error(there.getFile() + " is there already: name another folder");
+            throw CommandException.error(there.getFile() + " already exists: choose another directory");
         } catch (IOException failure) {
-            throw CommandException.error("cannot write into " + folder + ": " + FileErrors.reason(failure));
+            throw CommandException.error("cannot write to " + folder + ": " + FileErrors.reason(failure));
         }
         context.printLine(folder.toString());
         return ExitCode.SUCCESS.number();

@@ -9,23 +9,25 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a daemon wrote that was just started.
+ * The log output of a daemon that was just started.
  *
- * @param from where that begins in the file
+ * @param from the offset in the file at which this daemon's output starts
  */
 record DaemonLog(Path file, long from) {
-    /** With what the daemon tells its operator why it ends. */
+    /** The prefix of the line in which the daemon reports why it exits. */
     private static final String WORD = "stackd: ";
 
-    /** Why it does not run, for the end of a sentence: the line that says it, or else the last lines without traces of our code. */
+    /**
+     * Explains why the daemon is not running, as a suffix for an error message: the daemon's exit message, or else the
+     * last log lines without stack traces.
+     */
     String cause() {
         var lines = lines();
         var word = lines.stream().filter(line -> line.startsWith(WORD)).reduce((_, last) -> last);
         if (word.isPresent()) {
-            return ": " + word.get().substring(WORD.length()) + " (the whole log is " + file + ")";
+            return ": " + word.get().substring(WORD.length()) + " (full log: " + file + ")";
         }
-        return "; the end of " + file + ":\n"
-                + String.join("\n", lines.subList(Math.max(0, lines.size() - Limits.DAEMON_LOG_LINES), lines.size()));
+        return "; last lines of " + file + ":\n" + String.join("\n", lines.subList(Math.max(0, lines.size() - Limits.DAEMON_LOG_LINES), lines.size()));
     }
 
     private List<String> lines() {

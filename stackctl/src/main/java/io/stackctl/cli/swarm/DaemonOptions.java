@@ -8,23 +8,23 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The daemon that a command makes a node: the one that runs, or one that it starts. */
+/** Connects to the local daemon, starting it if it is not running. */
 final class DaemonOptions {
     private static final String DEFAULT_DATA = "/var/lib/stackctl";
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Data of a daemon that is started (default: /var/lib/stackctl)")
+            description = "Data directory, if this command has to start the daemon (default: /var/lib/stackctl)")
     private String dataDirectory = "";
 
     @Option(
             names = "--docker-host",
             paramLabel = "ADDRESS",
-            description = "Engine of a daemon that is started (default: unix:///var/run/docker.sock)")
+            description = "Docker Engine address, if this command has to start the daemon (default: unix:///var/run/docker.sock)")
     private String engine = "";
 
-    /** {@code started}: by this command, just now. */
+    /** A connection to the daemon. {@code started} is true if this command started the daemon. */
     record Reached(ClusterClient client, boolean started) implements AutoCloseable {
         @Override
         public void close() {
@@ -42,7 +42,7 @@ final class DaemonOptions {
         try {
             var client = context.connect();
             if (!dataDirectory.isEmpty() || !engine.isEmpty()) {
-                context.tell("a daemon runs already; --data-dir and --docker-host do not change it");
+                context.tell("the daemon is already running; --data-dir and --docker-host are ignored");
             }
             return Optional.of(client);
         } catch (ClusterException none) {

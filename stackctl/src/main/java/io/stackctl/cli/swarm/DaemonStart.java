@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts the daemon of this installation in a session of its own, so that it outlives the terminal. It writes to a log
- * file in the data directory; when it does not come up, the end of that file says why.
+ * Starts this installation's daemon in its own session, so that it outlives the terminal. The daemon logs to a file in
+ * the data directory; if it fails to start, the end of that file is reported.
  */
 final class DaemonStart {
     private static final String HOME = "stackctl.home";
@@ -35,10 +35,10 @@ final class DaemonStart {
         this.engine = engine;
     }
 
-    /** A client of the daemon, which is running when this returns. */
+    /** Starts the daemon and returns a client once it responds. */
     ClusterClient run() throws CommandException, InterruptedException {
         if (!(context.host() instanceof HostAddress.Unix)) {
-            throw CommandException.error("a daemon is started on this machine alone: run the command on the other one");
+            throw CommandException.error("cannot start the daemon on a remote host: run the command on that host");
         }
         Path program = program();
         Path log = dataDirectory.resolve("stackd.log");
@@ -65,8 +65,7 @@ final class DaemonStart {
         String home = System.getProperty(HOME, "");
         Path program = Path.of(home, "bin", "stackd");
         if (home.isEmpty() || !Files.isExecutable(program)) {
-            throw CommandException.error("no daemon runs at " + context.host()
-                    + ", and there is none beside this tool to start; start stackd and try again");
+            throw CommandException.error("no daemon is running at " + context.host() + ", and stackd is not installed next to stackctl; start stackd and try again");
         }
         return program;
     }
@@ -93,14 +92,16 @@ final class DaemonStart {
                 return answering();
             } catch (ClusterException notYet) {
                 if (process.waitFor(LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
-                    throw failed("the daemon ended with exit code " + process.exitValue(), log);
+                    throw failed("the daemon exited with code " + process.exitValue(), log);
                 }
             }
         }
-        throw failed("the daemon did not answer within " + Limits.DAEMON_START.toSeconds() + " s", log);
+        throw failed("the daemon did not respond within " + Limits.DAEMON_START.toSeconds() + " s", log);
     }
 
-    /** It listens before it has found its place in its cluster, and may fail to find it. */
+    /**
+     * Waits for a status response, because the daemon listens before it has rejoined its cluster, which can still fail.
+     */
     private ClusterClient answering() throws CommandException, ClusterException, InterruptedException {
         var client = context.connect();
         try {

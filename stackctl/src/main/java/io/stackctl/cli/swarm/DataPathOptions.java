@@ -2,13 +2,12 @@ package io.stackctl.cli.swarm;
 
 import picocli.CommandLine.Option;
 
-/** By which of its addresses a node exchanges packets between containers with others. */
+/** The address that a node uses for overlay network traffic. */
 final class DataPathOptions {
     @Option(
             names = "--data-path-addr",
             paramLabel = "IP|INTERFACE",
             description =
-                    "Address or interface for traffic between containers of several nodes (default: the advertised"
-                            + " address)")
+                    "Address or interface for overlay network traffic between nodes (default: the advertised address)")
     String address = "";
 }

@@ -4,9 +4,9 @@ import io.stackctl.cli.command.CommandException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** How all nodes exchange packets between containers. */
+/** The cluster-wide settings for overlay network traffic. */
 final class DataPathSettings {
-    /** Docker's own bounds. */
+    /** The same limits as in Docker. */
     private static final int FIRST_PORT = 1024;
 
     private static final int LAST_PORT = 49_151;
@@ -15,20 +15,19 @@ final class DataPathSettings {
             names = "--data-path-port",
             paramLabel = "PORT",
             description =
-                    "UDP port for traffic between containers of several nodes, the same on all of them (default: 4789)")
+                    "UDP port for overlay network traffic on all nodes (default: 4789)")
     Optional<Integer> port = Optional.empty();
 
     @Option(
             names = "--data-path-range",
             paramLabel = "SUBNET",
-            description = "Range of the addresses by which nodes pass on to each other what comes to published ports"
-                    + " (default: 198.19.0.0/16)")
+            description = "Address range that the routing mesh uses to forward published-port traffic between nodes " + "(default: 198.19.0.0/16)")
     String range = "";
 
     @Option(
             names = "--wireguard-port",
             paramLabel = "PORT",
-            description = "UDP port for the traffic of encrypted networks, the same on all nodes (default: 4788)")
+            description = "UDP port for encrypted overlay network traffic on all nodes (default: 4788)")
     Optional<Integer> wireguardPort = Optional.empty();
 
     boolean given() {
@@ -43,7 +42,7 @@ final class DataPathSettings {
     private static void check(String name, Optional<Integer> given) throws CommandException {
         if (given.filter(number -> number < FIRST_PORT || number > LAST_PORT).isPresent()) {
             throw CommandException.error(
-                    "invalid " + name + " " + given.get() + ": give one from " + FIRST_PORT + " to " + LAST_PORT);
+                    "invalid " + name + " " + given.get() + ": must be from " + FIRST_PORT + " to " + LAST_PORT);
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
-/** Who signs the certificates of nodes outside of the swarm, as docker writes it. */
+/** The {@code --external-ca} option, in Docker's syntax: an external CA that signs node certificates. */
 final class ExternalAuthorityOption {
     private static final String PROTOCOL = "cfssl";
 
@@ -57,7 +57,7 @@ final class ExternalAuthorityOption {
         return new Trust.External(url, text(fields.getOrDefault("cacert", "")));
     }
 
-    /** The text of a file; empty when none is named. */
+    /** Returns the file's content, or an empty string if no file is given. */
     static String text(String file) throws CommandException {
         if (file.isEmpty()) {
             return "";

@@ -3,7 +3,7 @@ package io.stackctl.cli.swarm;
 import io.stackctl.cli.command.CommandContext;
 import java.util.List;
 
-/** What an operator has to know of managers that are no longer in the cluster. */
+/** Tells the operator what to do with managers that a recovery or restore removed from the cluster. */
 final class GoneManagers {
     private GoneManagers() {}
 
@@ -11,8 +11,6 @@ final class GoneManagers {
         if (names.isEmpty()) {
             return;
         }
-        context.tell("No longer in the cluster: " + String.join(", ", names) + ". They still take themselves for its"
-                + " managers: before their daemons start again, or at once where they run, have each of them leave with"
-                + " \"stackctl swarm leave --force\", then join anew.");
+        context.tell("Removed from the cluster: " + String.join(", ", names) + ". These nodes still consider themselves managers. Run \"stackctl swarm leave --force\" on " + "each of them, before its daemon starts again or immediately if it is running, and then join " + "it again.");
     }
 }

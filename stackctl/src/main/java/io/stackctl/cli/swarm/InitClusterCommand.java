@@ -15,17 +15,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code stackctl swarm init}: makes a cluster of this machine, and starts its daemon when none runs. */
+/** {@code stackctl swarm init}: creates a cluster on this host, starting the daemon if necessary. */
 @Command(
-        description = "Initialize a swarm: this machine becomes its first manager",
+        description = "Initialize a swarm with this node as its first manager",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl swarm init",
             "  stackctl swarm init --advertise-addr 192.168.1.10 --data-dir /srv/stackctl",
             "  stackctl swarm init --autolock",
             "",
-            "Starts the daemon when none runs; where systemd runs it, that one is used. With --autolock a manager that starts",
-            "again reads nothing and starts nothing until it is told its unlock key: stackctl swarm unlock."
+            "Starts the daemon unless one is already running, for example under systemd.",
+            "With --autolock, a restarted manager cannot read its data or start tasks until you run " + "stackctl swarm unlock."
         })
 public final class InitClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -40,16 +40,16 @@ public final class InitClusterCommand implements Callable<Integer> {
             names = "--default-addr-pool",
             split = ",",
             paramLabel = "CIDR",
-            description = "Where subnets of networks are taken from")
+            description = "Address pools from which network subnets are allocated, in CIDR format")
     private List<String> addressPools = new ArrayList<>();
 
     @Option(
             names = "--default-addr-pool-mask-length",
             paramLabel = "LENGTH",
-            description = "Prefix of each subnet (default: 24)")
+            description = "Prefix length of the subnets allocated from the address pools (default: 24)")
     private int poolPrefix = 24;
 
-    @Option(names = "--task-history-limit", paramLabel = "COUNT", description = "Tasks kept for each slot (default: 5)")
+    @Option(names = "--task-history-limit", paramLabel = "COUNT", description = "Number of tasks to keep in each slot's history (default: 5)")
     private int taskHistory = 5;
 
     @Option(
@@ -61,18 +61,18 @@ public final class InitClusterCommand implements Callable<Integer> {
     @Option(
             names = "--dispatcher-heartbeat",
             paramLabel = "DURATION",
-            description = "Silence after which a node is down (default: 5s)")
+            description = "Time without a heartbeat after which a node is marked down (default: 5s)")
     private Optional<Duration> nodeDownAfter = Optional.empty();
 
-    @Option(names = "--ca-cert", paramLabel = "FILE", description = "Your own root certificate, PEM")
+    @Option(names = "--ca-cert", paramLabel = "FILE", description = "Root CA certificate to use, in PEM format (default: generate a new root CA)")
     private String root = "";
 
-    @Option(names = "--ca-key", paramLabel = "FILE", description = "The key of your own root certificate, PEM")
+    @Option(names = "--ca-key", paramLabel = "FILE", description = "Private key for --ca-cert, in PEM format")
     private String rootKey = "";
 
     @Option(
             names = "--autolock",
-            description = "Enable manager autolocking: an unlock key is needed to start a stopped manager")
+            description = "Enable manager autolocking (requiring an unlock key to start a stopped manager)")
     private boolean autolock;
 
     @Mixin
@@ -89,7 +89,7 @@ public final class InitClusterCommand implements Callable<Integer> {
 
     @Option(
             names = "--force-new-cluster",
-            description = "Go on with this manager alone when most are lost: stackctl cluster recover")
+            description = "Recover from loss of quorum by making this node the only manager (same as stackctl cluster recover)")
     private boolean forceNewCluster;
 
     public InitClusterCommand(CommandContext context) {
@@ -123,7 +123,7 @@ public final class InitClusterCommand implements Callable<Integer> {
             var client = reached.client();
             if (reached.started() && client.status().active()) {
                 context.printLine(
-                        "The daemon runs again: node " + client.status().nodeId() + " is back in its swarm.");
+                        "The daemon was restarted: node " + client.status().nodeId() + " is back in its swarm.");
                 return ExitCode.SUCCESS.number();
             }
             var made = client.initCluster(question);
@@ -137,14 +137,13 @@ public final class InitClusterCommand implements Callable<Integer> {
                 UnlockKeyCommand.printUnlock(context, made.unlockKey());
                 context.printLine("");
                 context.printLine(
-                        "Until then a restarted manager starts nothing: after a reboot of its last manager a swarm"
-                                + " waits for the key.");
+                        "A restarted manager starts no tasks until it is unlocked. If all managers reboot, the swarm " + "waits for the key.");
             }
         }
         return ExitCode.SUCCESS.number();
     }
 
-    /** The machine may have moved since: then this is where the others find it from now on. */
+    /** Applies any address options first, because the host's address may have changed. */
     private int recovered() throws Exception {
         try (var reached = daemon.reach(context)) {
             var client = reached.client();
@@ -165,11 +164,11 @@ public final class InitClusterCommand implements Callable<Integer> {
         if (root.isEmpty() && (!rootKey.isEmpty() || externals.given())) {
             throw CommandException.error(
                     rootKey.isEmpty()
-                            ? "--external-ca needs --ca-cert: the root whose certificates it makes"
-                            : "--ca-cert and --ca-key go together");
+                            ? "--external-ca requires --ca-cert, the root certificate of the external CA"
+                            : "--ca-key requires --ca-cert");
         }
         if (!root.isEmpty() && rootKey.isEmpty() && !externals.given()) {
-            throw CommandException.error("--ca-cert needs --ca-key, or an --external-ca that has the key");
+            throw CommandException.error("--ca-cert requires --ca-key, or an --external-ca that holds the key");
         }
     }
 }

@@ -15,14 +15,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl swarm join}: makes this machine a node of a swarm, and starts its daemon when none runs. */
+/** {@code stackctl swarm join}: joins this host to a swarm, starting the daemon if necessary. */
 @Command(
         description = "Join a swarm as a node and/or manager",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl swarm join --token SWMTKN-1-... 192.168.1.10:2377",
             "",
-            "A manager says the whole command: stackctl swarm join-token worker"
+            "To get the complete command, run stackctl swarm join-token worker on a manager."
         })
 public final class JoinClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -36,7 +36,7 @@ public final class JoinClusterCommand implements Callable<Integer> {
     @Option(names = "--token", required = true, paramLabel = "TOKEN", description = "Token for entry into the swarm")
     private String token = "";
 
-    @Parameters(arity = "1..*", paramLabel = "HOST:PORT", description = "Any manager; the first that answers is asked")
+    @Parameters(arity = "1..*", paramLabel = "HOST:PORT", description = "Addresses of one or more managers; the first that responds is used")
     private List<String> managers = new ArrayList<>();
 
     @Mixin
@@ -55,7 +55,7 @@ public final class JoinClusterCommand implements Callable<Integer> {
                     && client.status().active()
                     && client.status().problem().isEmpty()) {
                 context.printLine(
-                        "The daemon runs again: node " + client.status().nodeId() + " is back in its swarm.");
+                        "The daemon was restarted: node " + client.status().nodeId() + " is back in its swarm.");
                 return ExitCode.SUCCESS.number();
             }
             var joined = join(client);
@@ -69,10 +69,7 @@ public final class JoinClusterCommand implements Callable<Integer> {
         try (var _ = new WaitWords(
                 context,
                 Limits.JOIN_NOTICE,
-                waited -> "waiting for " + waited.toSeconds()
-                        + "s: no manager has taken this machine in yet, or its ways to the others are being tried. "
-                        + String.join(", ", managers)
-                        + " may be out of reach, or most of the managers may be away; still trying")) {
+                waited -> "waiting for " + waited.toSeconds() + "s: no manager has accepted this node yet, or its connectivity to other nodes is being checked. " + String.join(", ", managers) + " may be unreachable, or the managers may have lost quorum; still trying")) {
             return client.swarm()
                     .join(new SwarmClient.Join(
                             token,

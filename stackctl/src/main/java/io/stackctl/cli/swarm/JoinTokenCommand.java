@@ -21,12 +21,12 @@ import picocli.CommandLine.Parameters;
             "  stackctl swarm join-token worker",
             "  stackctl swarm join-token --rotate manager",
             "",
-            "Rotating makes the token of before useless; nodes that have joined stay."
+            "Rotating invalidates the old token. Nodes that have already joined are not affected."
         })
 public final class JoinTokenCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "worker|manager", description = "What whoever brings the token becomes")
+    @Parameters(paramLabel = "worker|manager", description = "Role of the nodes that join with the token")
     private String role = "";
 
     @Option(names = "--rotate", description = "Rotate join token")
@@ -61,7 +61,7 @@ public final class JoinTokenCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** As docker prints it. */
+    /** Prints the join instructions in Docker's wording. */
     static void printJoin(CommandContext context, Node.Role role, SwarmClient.Token token) {
         context.printLine(
                 "To add a " + role.name().toLowerCase(Locale.ROOT) + " to this swarm, run the following command:");

@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code stackctl swarm leave}. The daemon knows what would be lost, and refuses with docker's texts. */
+/** {@code stackctl swarm leave}. The daemon checks what would be lost and refuses with Docker's messages. */
 @Command(
         description = "Leave the swarm",
         footerHeading = "%nExamples:%n",
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
             "  stackctl swarm leave",
             "  stackctl swarm leave --force",
             "",
-            "With the last manager all state of the swarm goes: stacks, secrets, configs. Named volumes stay."
+            "When the last manager leaves, all swarm state is deleted, including stacks, secrets and " + "configs. Named volumes are kept."
         })
 public final class LeaveClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -36,8 +36,7 @@ public final class LeaveClusterCommand implements Callable<Integer> {
                 var _ = new WaitWords(
                         context,
                         Limits.LEAVE_NOTICE,
-                        waited -> "waiting for " + waited.toSeconds()
-                                + "s: this node's containers stop in their own time, and are killed after a minute")) {
+                        waited -> "waiting for " + waited.toSeconds() + "s: this node's containers are stopping; any that are still running after one minute are killed")) {
             client.leaveCluster(force).forEach(warning -> context.tell("WARNING: " + warning));
         }
         context.printLine("Node left the swarm.");

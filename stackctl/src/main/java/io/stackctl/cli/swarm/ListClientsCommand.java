@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code stackctl swarm client ls}. */
 @Command(
-        description = "List client certificates that hold",
+        description = "List valid client certificates",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl swarm client ls", "  stackctl swarm client ls --format '{{.Name}} {{.ExpiresAt}}'"})
 public final class ListClientsCommand implements Callable<Integer> {

@@ -3,46 +3,45 @@ package io.stackctl.cli.swarm;
 import io.stackctl.cli.client.SwarmClient;
 import picocli.CommandLine.Option;
 
-/** Where the node itself is from now on. */
+/** The options of {@code swarm update} that apply only to the local node. */
 final class MoveOptions {
     @Option(
             names = "--advertise-addr",
             paramLabel = "IP|INTERFACE[:PORT]",
-            description = "This node alone: where the others reach it from now on")
+            description = "Change the address advertised to other nodes (this node only)")
     private String advertise = "";
 
     @Option(
             names = "--listen-addr",
             paramLabel = "IP|INTERFACE[:PORT]",
-            description = "This node alone: where it listens from now on")
+            description = "Change the listen address (this node only)")
     private String listen = "";
 
     @Option(
             names = "--manager-addr",
             paramLabel = "HOST:PORT",
-            description = "This node alone: where a manager is now, when it finds none")
+            description = "Current address of a manager, if the node cannot reach any manager it knows (this node only)")
     private String manager = "";
 
     @Option(
             names = "--published-ports",
             paramLabel = "nftables|proxy",
             description =
-                    "This node alone: by what it leads clients to published ports. With nftables tasks see the client's address,"
-                            + " and the machine's own rules for incoming packets do not count")
+                    "How to route published ports: nftables or proxy (this node only). With nftables, tasks see " + "the client's IP address, and the host's input firewall rules do not apply")
     private String ports = "";
 
     @Option(
             names = "--data-path-addr",
             paramLabel = "IP|INTERFACE",
-            description = "This node alone: where the others send traffic between containers from now on")
+            description = "Change the address or interface for overlay network traffic (this node only)")
     private String dataPath = "";
 
-    /** By what clients are led to published ports from now on; empty for no change. */
+    /** The new routing mode for published ports; empty if unchanged. */
     String ports() {
         return ports;
     }
 
-    /** Whether the node is reached elsewhere from now on. */
+    /** Whether any address changes. */
     boolean moves() {
         return !(advertise + listen + manager + dataPath).isEmpty();
     }

@@ -13,8 +13,8 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
- * The passphrase of a backup: from a file, from a credential that systemd hands over, or from a person at the terminal.
- * Never from the command line, which everybody on the machine can read.
+ * Reads a backup passphrase from a file, a systemd credential or a terminal prompt. It is never taken from the command
+ * line, which every user on the host can read.
  */
 final class PassphraseOption {
     private static final String CREDENTIALS = "CREDENTIALS_DIRECTORY";
@@ -24,24 +24,23 @@ final class PassphraseOption {
             names = "--passphrase-file",
             paramLabel = "file|-",
             description =
-                    "First line is the passphrase, - for stdin (default: systemd's credential stackctl-backup-passphrase,"
-                            + " or asked)")
+                    "Read the passphrase from the first line of this file, or - for stdin (default: the systemd " + "credential stackctl-backup-passphrase, otherwise prompt)")
     private String file = "";
 
-    /** {@code twice}: a new one, so that a slip is noticed. */
+    /** {@code twice} asks for confirmation, to catch typos in a new passphrase. */
     String read(CommandContext context, boolean twice) throws CommandException {
         var text = given(context);
         var passphrase = text.isPresent() ? text.get() : asked(context, twice);
         if (passphrase.length() < Limits.PASSPHRASE_LEAST) {
             throw CommandException.error(
-                    "the passphrase is too short: it must have " + Limits.PASSPHRASE_LEAST + " characters at least");
+                    "the passphrase is too short: it must have at least " + Limits.PASSPHRASE_LEAST + " characters");
         }
         return passphrase;
     }
 
     private Optional<String> given(CommandContext context) throws CommandException {
         if (file.equals("-")) {
-            return Optional.of(firstLine("the standard input", context.terminal()::in));
+            return Optional.of(firstLine("standard input", context.terminal()::in));
         }
         if (!file.isEmpty()) {
             return Optional.of(firstLine(file, () -> Files.newInputStream(Path.of(file))));
@@ -67,11 +66,11 @@ final class PassphraseOption {
 
     private static String asked(CommandContext context, boolean twice) throws CommandException {
         var first = context.terminal()
-                .hidden("Passphrase of the backup: ")
+                .hidden("Backup passphrase: ")
                 .orElseThrow(() ->
-                        CommandException.error("no passphrase: name a file that holds it with --passphrase-file"));
-        if (twice && !first.equals(context.terminal().hidden("Once more: ").orElse(""))) {
-            throw CommandException.error("the two passphrases differ");
+                        CommandException.error("no passphrase given: provide one with --passphrase-file"));
+        if (twice && !first.equals(context.terminal().hidden("Repeat the passphrase: ").orElse(""))) {
+            throw CommandException.error("the passphrases do not match");
         }
         return first;
     }

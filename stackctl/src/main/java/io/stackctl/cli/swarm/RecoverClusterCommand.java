@@ -9,16 +9,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code stackctl cluster recover}: what docker calls {@code swarm init --force-new-cluster}. */
+/** {@code stackctl cluster recover}: the equivalent of Docker's {@code swarm init --force-new-cluster}. */
 @Command(
-        description = "Go on with this manager alone when most managers are lost",
+        description = "Recover from loss of quorum by making this node the only manager",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl cluster recover",
             "",
-            "Run it on the manager that lived longest. Stacks, secrets, workers and running containers stay; the other",
-            "managers are no longer in the cluster, and must not come back with their old data. Refused while a majority",
-            "of the managers answers."
+            "Run it on the manager that stayed up longest. Stacks, secrets, workers and running " + "containers are kept.",
+            "The other managers are removed from the cluster and must not be restarted with their old data.",
+            "The command is refused while a quorum of managers responds."
         })
 public final class RecoverClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -40,8 +40,7 @@ public final class RecoverClusterCommand implements Callable<Integer> {
 
     static void recover(CommandContext context, ClusterClient client) throws ClusterException {
         var recovered = client.disaster().recover();
-        context.printLine("Cluster " + recovered.cluster() + " goes on: current node (" + recovered.node()
-                + ") is now its only manager.");
+        context.printLine("Cluster " + recovered.cluster() + " recovered: current node (" + recovered.node() + ") is now its only manager.");
         context.printLine("");
         GoneManagers.tell(context, recovered.dropped());
         JoinTokenCommand.printJoin(context, Node.Role.WORKER, recovered.workerToken());

@@ -17,16 +17,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code stackctl cluster restore}: makes this machine the only manager of the cluster in a backup. */
+/** {@code stackctl cluster restore}: restores a backup with this host as the cluster's only manager. */
 @Command(
-        description = "Bring a cluster back from a backup, with this machine as its only manager",
+        description = "Restore a cluster from a backup, with this node as its only manager",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl cluster restore --advertise-addr 192.168.1.10 stackctl-20260102-030405.backup",
             "",
-            "For when no manager is left. The machine must be in no cluster; its daemon is started when none runs.",
-            "Workers that reach the address by which they know a manager come back by themselves; other machines, and",
-            "the managers of before, leave (stackctl swarm leave --force) and join again."
+            "Use this command when all managers are lost. The host must not be part of a cluster. The " + "daemon is started if it is not running.",
+            "Workers reconnect automatically if they can reach this node at a manager address that they " + "already know.",
+            "All other nodes, including the former managers, must leave (stackctl swarm leave --force) " + "and join again."
         })
 public final class RestoreClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -41,7 +41,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
             names = "--advertise-addr",
             required = true,
             paramLabel = "IP|INTERFACE[:PORT]",
-            description = "Where other nodes reach this one")
+            description = "Address advertised to other nodes")
     private String advertise = "";
 
     @Option(
@@ -53,10 +53,10 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     @Option(
             names = "--node",
             paramLabel = "NAME|ID",
-            description = "The manager whose place this machine takes (default: the one that was asked for the backup)")
+            description = "Manager in the backup that this node replaces (default: the manager on which the backup was taken)")
     private String node = "";
 
-    @Parameters(paramLabel = "FILE", description = "The backup")
+    @Parameters(paramLabel = "FILE", description = "Backup file to restore")
     private String file = "";
 
     public RestoreClusterCommand(CommandContext context) {
@@ -91,14 +91,13 @@ public final class RestoreClusterCommand implements Callable<Integer> {
 
     private void tell(DisasterClient.Restored restored) {
         var label = restored.label();
-        context.printLine("Cluster " + label.cluster() + " is back as of " + label.takenAt() + " (revision "
-                + label.revision() + "): " + BackupClusterCommand.contents(label) + ".");
+        context.printLine("Cluster " + label.cluster() + " restored to its state at " + label.takenAt() + " (revision " + label.revision() + "): " + BackupClusterCommand.contents(label) + ".");
         context.printLine("Current node (" + restored.node() + ") is its only manager.");
         context.printLine("");
         GoneManagers.tell(context, restored.dropped());
         JoinTokenCommand.printJoin(context, Node.Role.WORKER, restored.workerToken());
         if (!restored.unlockKey().isEmpty()) {
-            context.printLine("The swarm was autolocked at the backup, and so is this manager now.");
+            context.printLine("Autolock was enabled when the backup was taken, so it is enabled on this manager.");
             UnlockKeyCommand.printUnlock(context, restored.unlockKey());
         }
     }

@@ -17,12 +17,12 @@ import picocli.CommandLine.Parameters;
             "  stackctl swarm client rm ci",
             "  stackctl swarm client rm 2xk3",
             "",
-            "A name revokes all certificates of that name. Managers refuse them at once, and end their connections."
+            "A name revokes all certificates with that name. Managers reject revoked certificates " + "immediately and close their connections."
         })
 public final class RevokeClientsCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "CLIENT", description = "Names, IDs, or beginnings of IDs")
+    @Parameters(arity = "1..*", paramLabel = "CLIENT", description = "Certificate names, IDs or ID prefixes")
     private List<String> names = new ArrayList<>();
 
     public RevokeClientsCommand(CommandContext context) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code stackctl swarm ca}: shows the root of the swarm, or puts another in its place. */
+/** {@code stackctl swarm ca}: prints or rotates the swarm's root certificate. */
 @Command(
         description = "Display and rotate the root CA",
         footerHeading = "%nExamples:%n",
@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
             "  stackctl swarm ca --rotate --ca-cert root.pem --ca-key root.key",
             "  stackctl swarm ca --rotate --ca-cert root.pem --external-ca protocol=cfssl,url=https://ca.example.com/sign",
             "",
-            "The old root vouches for the new one until every node has a certificate of the new one; a node that is away is",
-            "waited for until it is back or removed. Then the join tokens change. Interrupting the command does not stop it."
+            "The old root CA cross-signs the new one until every node has a certificate from the new CA. " + "The rotation waits for a node that is down until it returns or is removed.",
+            "The join tokens change when the rotation completes. Interrupting the command does not stop " + "the rotation."
         })
 public final class RootCertificateCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -34,13 +34,13 @@ public final class RootCertificateCommand implements Callable<Integer> {
             description = "Rotate the swarm CA: if no certificate or key are provided, new ones will be generated")
     private boolean rotate;
 
-    @Option(names = "--ca-cert", paramLabel = "FILE", description = "The root certificate to rotate to, PEM")
+    @Option(names = "--ca-cert", paramLabel = "FILE", description = "New root CA certificate, in PEM format (requires --rotate)")
     private String root = "";
 
-    @Option(names = "--ca-key", paramLabel = "FILE", description = "The key of the root to rotate to, PEM (PKCS #8)")
+    @Option(names = "--ca-key", paramLabel = "FILE", description = "Private key of the new root CA, in PEM (PKCS #8) format (requires --rotate)")
     private String rootKey = "";
 
-    @Option(names = "--cert-expiry", paramLabel = "DURATION", description = "Validity period for node certificates")
+    @Option(names = "--cert-expiry", paramLabel = "DURATION", description = "Validity period for node certificates, e.g. 720h (requires --rotate)")
     private Optional<Duration> certificateLife = Optional.empty();
 
     @Mixin
@@ -71,16 +71,14 @@ public final class RootCertificateCommand implements Callable<Integer> {
         }
         var begun = rotate();
         if (!detach) {
-            // With the certificate that the context has by now: the one of before ends meanwhile, and its connections
-            // with it.
+            // Reconnect with the context's renewed certificate, because the rotation invalidates the old one and
+            // closes its connections.
             try (var client = context.connect()) {
                 var root = new RotationWait(context, client, quiet).run(begun.root());
                 if (context.host() instanceof HostAddress.Tcp
                         && begun.certificate().isEmpty()) {
                     context.tell(
-                            "The rotation is over, and with it the client certificate of this command has ended. Make"
-                                    + " another on a manager: stackctl swarm client create; for a context: stackctl context update"
-                                    + " NAME --certificate-from ssh://root@MANAGER");
+                            "The rotation is complete, so the client certificate that this command used is no longer " + "valid. Create a new one on a manager with: stackctl swarm client create; for a context, run: " + "stackctl context update NAME --certificate-from ssh://root@MANAGER");
                 }
                 context.print(root);
             }
@@ -107,7 +105,7 @@ public final class RootCertificateCommand implements Callable<Integer> {
         }
     }
 
-    /** Docker's rules and words. */
+    /** Uses Docker's rules and messages. */
     private void check() throws CommandException {
         if (!rotate) {
             requireRotate("ca-cert", !root.isEmpty());
@@ -127,7 +125,7 @@ public final class RootCertificateCommand implements Callable<Integer> {
                     + " provided as well");
         }
         if (root.isEmpty() && !rootKey.isEmpty()) {
-            throw CommandException.error("--ca-cert and --ca-key go together");
+            throw CommandException.error("--ca-key requires --ca-cert");
         }
     }
 

@@ -5,11 +5,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** A root as join tokens carry it. */
+/** Computes the digest of a root certificate, as used in join tokens. */
 final class RootDigest {
     private RootDigest() {}
 
-    /** {@code pem}: in the form in which managers give it. */
+    /** {@code pem} must be exactly the text that managers return. */
     static String of(String pem) {
         try {
             var digest = MessageDigest.getInstance("SHA-256").digest(pem.getBytes(StandardCharsets.UTF_8));

@@ -9,7 +9,7 @@ import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.Limits;
 import java.util.concurrent.TimeUnit;
 
-/** Waits until the swarm has another root, and tells how far it is. */
+/** Waits for a root CA rotation to complete and prints its progress. */
 final class RotationWait {
     private final CommandContext context;
     private final ClusterClient client;
@@ -21,7 +21,10 @@ final class RotationWait {
         this.quiet = quiet;
     }
 
-    /** The new root. {@code wanted}: the one that is on its way, where the daemon said it; else empty. */
+    /**
+     * Returns the new root certificate. {@code wanted} is the target certificate if the daemon reported it, otherwise
+     * empty.
+     */
     String run(String wanted) throws CommandException, ClusterException, InterruptedException {
         var told = "";
         var desired = wanted;
@@ -52,7 +55,7 @@ final class RotationWait {
         }
     }
 
-    /** A client certificate of the old root ends with the rotation: whoever is refused for it knows that it is over. */
+    /** The rotation invalidates client certificates of the old root CA, so a refusal means that it has completed. */
     private String ended(String desired, ClusterException refused) throws CommandException, ClusterException {
         boolean certified = context.host() instanceof HostAddress.Tcp;
         if (!certified || desired.isEmpty() || refused.reason() != ClusterException.Reason.REFUSED) {

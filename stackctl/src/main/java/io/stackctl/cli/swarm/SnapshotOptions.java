@@ -4,17 +4,20 @@ import io.stackctl.cli.command.CommandException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Docker's flags for snapshots of the log. Here they are what they are: taken by what was written, and one is kept. */
+/**
+ * Docker's Raft snapshot flags, accepted only with our fixed values: snapshots are triggered by the amount written, and
+ * only the newest is kept.
+ */
 final class SnapshotOptions {
     private static final int INTERVAL = 10_000;
 
-    @Option(names = "--max-snapshots", paramLabel = "COUNT", description = "Older snapshots to keep: only 0 is taken")
+    @Option(names = "--max-snapshots", paramLabel = "COUNT", description = "Number of older Raft snapshots to keep; only 0 is supported")
     private Optional<Integer> most = Optional.empty();
 
     @Option(
             names = "--snapshot-interval",
             paramLabel = "ENTRIES",
-            description = "Log entries between snapshots: only 10000 is taken")
+            description = "Number of Raft log entries between snapshots; only 10000 is supported")
     private Optional<Integer> interval = Optional.empty();
 
     boolean given() {
@@ -24,12 +27,10 @@ final class SnapshotOptions {
     void check() throws CommandException {
         if (most.map(count -> count != 0).orElse(false)) {
             throw CommandException.error(
-                    "--max-snapshots: the newest snapshot is kept, and an older one could not be used"
-                            + " again; leave the flag out, and keep copies of the data folder instead");
+                    "--max-snapshots: only the newest snapshot is kept, because an older one could not be reused; " + "omit the flag and keep copies of the data directory instead");
         }
         if (interval.map(entries -> entries != INTERVAL).orElse(false)) {
-            throw CommandException.error("--snapshot-interval: a snapshot is taken after " + INTERVAL
-                    + " entries or 64 MiB of them, whichever comes first; leave the flag out");
+            throw CommandException.error("--snapshot-interval: a snapshot is always taken after " + INTERVAL + " entries or 64 MiB of log, whichever comes first; omit the flag");
         }
     }
 }

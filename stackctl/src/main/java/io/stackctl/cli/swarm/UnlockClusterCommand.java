@@ -14,15 +14,15 @@ import picocli.CommandLine.Option;
 
 /** {@code stackctl swarm unlock}. */
 @Command(
-        description = "Unlock swarm: this manager reads its data again and takes its place in the swarm",
+        description = "Unlock this manager so that it can read its data and rejoin the swarm",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl swarm unlock",
             "  stackctl swarm unlock --key-file /media/usb/unlock-key",
             "  pass show swarm | stackctl swarm unlock",
             "",
-            "Without a file the key is asked for on the terminal, unseen, or read from standard input. Where systemd starts the",
-            "daemon, LoadCredentialEncrypted=stackctl-unlock-key:FILE unlocks it at every start."
+            "Without --key-file, the key is prompted for on the terminal without echo, or read from standard input.",
+            "Under systemd, LoadCredentialEncrypted=stackctl-unlock-key:FILE unlocks the daemon at every start."
         })
 public final class UnlockClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -37,7 +37,7 @@ public final class UnlockClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            // Nobody is asked for a key that is of no use.
+            // Check first, to avoid prompting for a key that is not needed.
             var status = client.status();
             if (!status.locked()) {
                 throw CommandException.error(

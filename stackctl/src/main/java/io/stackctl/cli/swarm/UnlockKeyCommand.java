@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
             "  stackctl swarm unlock-key",
             "  stackctl swarm unlock-key --rotate",
             "",
-            "After a rotation each manager locks its data with the new key. One that is away needs the old key for its next",
-            "start, so keep that until all managers have been there."
+            "After a rotation, each manager locks its data with the new key. A manager that is down needs " + "the old key for its next start.",
+            "Keep the old key until every manager has been online since the rotation."
         })
 public final class UnlockKeyCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -53,7 +53,7 @@ public final class UnlockKeyCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** As docker prints it. */
+    /** Prints the unlock instructions in Docker's wording. */
     static void printUnlock(CommandContext context, String key) {
         context.printLine("To unlock a swarm manager after it restarts, run the `stackctl swarm unlock`");
         context.printLine("command and provide the following key:");

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
             "  stackctl swarm update --advertise-addr 192.0.2.7",
             "  stackctl swarm update --data-path-port 7789",
             "",
-            "The addresses are those of the node that is asked: ask it on its own machine, before or after it has moved."
+            "The address options and --published-ports apply only to the node whose daemon receives the " + "command. Run it on that node, before or after its address changes."
         })
 public final class UpdateClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -33,19 +33,19 @@ public final class UpdateClusterCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--task-history-limit", paramLabel = "COUNT", description = "Tasks kept for each slot")
+    @Option(names = "--task-history-limit", paramLabel = "COUNT", description = "Number of tasks to keep in each slot's history")
     private Optional<Integer> taskHistory = Optional.empty();
 
     @Option(
             names = "--cert-expiry",
             paramLabel = "DURATION",
-            description = "Validity period for node certificates; counts from their next renewal")
+            description = "Validity period for node certificates, e.g. 720h; applies from each certificate's next renewal")
     private Optional<Duration> certificateLife = Optional.empty();
 
     @Option(
             names = "--dispatcher-heartbeat",
             paramLabel = "DURATION",
-            description = "Silence after which a node is down")
+            description = "Time without a heartbeat after which a node is marked down, e.g. 10s")
     private Optional<Duration> nodeDownAfter = Optional.empty();
 
     @Option(
@@ -106,21 +106,20 @@ public final class UpdateClusterCommand implements Callable<Integer> {
     private int moved() throws Exception {
         if (changesSwarm()) {
             throw CommandException.error(
-                    "--advertise-addr, --listen-addr, --data-path-addr, --manager-addr and --published-ports are of this node alone: give"
-                            + " the options for the whole swarm in a command of their own");
+                    "--advertise-addr, --listen-addr, --data-path-addr, --manager-addr and --published-ports " + "apply only to this node: pass swarm-wide options in a separate command");
         }
         try (var client = context.connect()) {
             var address = client.swarm().move(move.move());
             if (!move.ports().isEmpty()) {
-                context.printLine("This node leads clients to published ports by " + move.ports() + ".");
+                context.printLine("This node now routes published ports with " + move.ports() + ".");
             }
             if (!move.moves()) {
                 return ExitCode.SUCCESS.number();
             }
             context.printLine(
                     address.startsWith(":")
-                            ? "This node is reached where it calls from, port " + address.substring(1) + "."
-                            : "This node is reached at " + address + ".");
+                            ? "This node is now reachable at the source address of its connections, on port " + address.substring(1) + "."
+                            : "This node is now reachable at " + address + ".");
         }
         return ExitCode.SUCCESS.number();
     }
