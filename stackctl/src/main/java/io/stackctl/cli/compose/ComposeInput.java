@@ -103,7 +103,7 @@ final class ComposeInput {
         return notes.stream()
                 .filter(note -> note.code() == Code.NOW_HONOURED)
                 .map(note ->
-                        "! now honoured: " + note.message().replace("`", "").replace(" is applied", "")
+                        "! now honoured: " + note.message().replace("`", "").replaceFirst(" is (honoured|applied)$", "")
                                 + note.span().map(span -> " (" + span + ")").orElse(""))
                 .toList();
     }
