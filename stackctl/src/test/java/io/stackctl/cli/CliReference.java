@@ -1,0 +1,343 @@
+package io.stackctl.cli;
+
+import io.stackctl.cli.CommandTree.Branch;
+import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.HelpText;
+import io.stackctl.cli.flags.Flag;
+import io.stackctl.cli.flags.ServiceFlags;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ScopeType;
+
+/** Generates the Markdown pages in {@code docs/cli} from the command definitions. */
+final class CliReference {
+    static final String UPDATE_COMMAND =
+            "mvn -pl stackctl -am test -Dtest=CliReferenceTest -Dgolden.update=true";
+
+    /** The sections of the index. Every visible top-level command belongs to exactly one. */
+    static final List<Category> CATEGORIES = List.of(
+            new Category(
+                    "Deploy and manage stacks",
+                    List.of("deploy", "diff", "promote", "abort", "rollback", "stop", "start", "rebalance", "rm", "stack")),
+            new Category(
+                    "Inspect and monitor",
+                    List.of("ls", "services", "ps", "history", "logs", "events", "top", "inspect", "dashboard")),
+            new Category("Work with containers", List.of("exec", "attach", "run", "cp")),
+            new Category(
+                    "Compose files and migration", List.of("validate", "explain", "convert", "export", "import")),
+            new Category("Services, networks, secrets and configs", List.of("service", "network", "secret", "config")),
+            new Category("Administer the cluster", List.of("swarm", "node", "cluster", "doctor", "info")),
+            new Category("Configure the CLI", List.of("context", "completion", "version", "help", "dial-stdio")));
+
+    private static final String INTRODUCTION = """
+            Global options can appear before or after the command name. Boolean options also accept an explicit value,
+            as in `--detach=false`. Run `stackctl COMMAND --help` to read this reference in a terminal.
+            See also [exit codes](../exit-codes.md) and [daemon configuration](../daemon.md).""";
+
+    /** Maintained here because the picocli model does not describe environment variables. */
+    private static final String ENVIRONMENT = """
+            | Variable | Description |
+            | --- | --- |
+            | `STACKCTL_CONTEXT` | Context to use if neither `--host` nor `--context` is given |
+            | `STACKCTL_HOST` | Daemon to connect to if `--host`, `--context` and `STACKCTL_CONTEXT` are all unset |
+            | `STACKCTL_CERTIFICATE` | Client certificate for a `tcp://` host if neither `--certificate` nor the context provides one |
+            | `STACKCTL_CONFIG` | Directory that stores contexts (default: `$XDG_CONFIG_HOME/stackctl`, or `~/.config/stackctl`) |
+            | `STACKCTL_JAVA_OPTIONS` | Additional JVM options for the CLI |
+            | `COMPOSE_PROFILES` | Comma-separated compose profiles to enable; `--profile` adds to them |
+            | `DOCKER_CONFIG` | Directory of the `config.json` with registry credentials for `--with-registry-auth` (default: `~/.docker`) |
+            | `DOCKER_AUTH_CONFIG` | Registry credentials as JSON, in the format of `config.json` |
+            | `NO_COLOR` | Any non-empty value disables color, unless `--color always` is given |""";
+
+    private static final String DEFAULT_PREFIX = " (default: ";
+
+    /** Words that are set as code: URLs, option names and environment variables. */
+    private static final Pattern CODE = Pattern.compile("[\\w=,]*\\w://\\S*?(?=[,;)]?(?:\\s|$))"
+            + "|(?<![\\w-])--?[a-zA-Z][\\w-]*(?:=\\w+)?"
+            + "|\\$[A-Z_]+(?:/\\w+)?");
+
+    /** Characters that Markdown interprets. An underscore inside a word is literal. */
+    private static final Pattern SPECIAL = Pattern.compile("[\\\\`*\\[\\]<>|~$&]|(?<!\\p{Alnum})_|_(?!\\p{Alnum})");
+
+    /** picocli collects every service flag into a list, even those for which only the last value counts. */
+    private static final Set<String> SINGLE_VALUED_SERVICE_FLAGS = Stream.concat(
+                    ServiceFlags.ofCreate().stream(), ServiceFlags.ofUpdate().stream())
+            .filter(flag -> flag.kind() != Flag.Kind.LIST)
+            .map(flag -> flag.names().getFirst())
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** The page's Markdown blocks: headings, paragraphs, tables and code. */
+    private final List<String> blocks = new ArrayList<>();
+
+    private CliReference() {
+        blocks.add("<!-- Generated from the command definitions; do not edit. To update: " + UPDATE_COMMAND + " -->");
+    }
+
+    /** A section of the index. */
+    record Category(String title, List<String> commands) {}
+
+    /** A command and the arguments that name it; the root has an empty path. */
+    private record Entry(List<String> path, List<String> aliases, List<Branch> children, CommandSpec spec) {
+        static Entry root() {
+            return of(List.of(), List.of(), Commands.ALL);
+        }
+
+        static Entry of(List<String> path, List<String> aliases, List<Branch> children) {
+            var line = Manual.line(CommandContext.ofProcess(), path);
+            return new Entry(path, aliases, children, line.getCommandSpec());
+        }
+
+        List<Entry> subcommands() {
+            return children.stream()
+                    .map(this::subcommand)
+                    .filter(entry -> !entry.spec().usageMessage().hidden())
+                    .toList();
+        }
+
+        private Entry subcommand(Branch branch) {
+            var names = branch.names();
+            return Entry.of(
+                    Stream.concat(path.stream(), Stream.of(names.getFirst())).toList(),
+                    names.stream().skip(1).map(alias -> name() + " " + alias).toList(),
+                    branch.children());
+        }
+
+        String name() {
+            return Stream.concat(Stream.of("stackctl"), path.stream()).collect(Collectors.joining(" "));
+        }
+
+        String summary() {
+            return HelpText.oneLine(spec.usageMessage().description());
+        }
+
+        String file() {
+            return path.getFirst() + ".md";
+        }
+    }
+
+    /** Returns the content of every page by file name. */
+    static SortedMap<String, String> pages() {
+        var root = Entry.root();
+        var commands = root.subcommands();
+        var pages = new TreeMap<String, String>();
+        pages.put("README.md", new CliReference().index(root, commands));
+        for (var command : commands) {
+            pages.put(command.file(), new CliReference().page(command));
+        }
+        return pages;
+    }
+
+    private String index(Entry root, List<Entry> commands) {
+        blocks.add("# CLI reference");
+        code("text", List.of("stackctl [OPTIONS] COMMAND"));
+        blocks.add(INTRODUCTION);
+        for (var category : CATEGORIES) {
+            blocks.add("## " + category.title());
+            var rows = category.commands().stream()
+                    .flatMap(name -> commands.stream().filter(entry -> entry.path().equals(List.of(name))))
+                    .map(entry -> commandRow(entry, entry.file()))
+                    .toList();
+            table(List.of("Command", "Description"), rows);
+        }
+        blocks.add("## Global options");
+        options(root, visibleOptions(root).toList());
+        blocks.add("`--version` is accepted only without a command. In `stackctl service create`, `--host` adds a"
+                + " host-to-IP mapping, so use `-H` to select the daemon.");
+        blocks.add("## Environment variables");
+        blocks.add(ENVIRONMENT);
+        return text();
+    }
+
+    private String page(Entry command) {
+        section(command, "#");
+        blocks.add("See the [CLI reference](README.md) for [global options](README.md#global-options) and other commands.");
+        return text();
+    }
+
+    private String text() {
+        return String.join("\n\n", blocks) + "\n";
+    }
+
+    private void section(Entry command, String level) {
+        var options = visibleOptions(command).filter(option -> !isGlobal(option)).toList();
+        var arguments = command.spec().positionalParameters().stream()
+                .filter(argument -> !argument.hidden())
+                .toList();
+        var subcommands = command.subcommands();
+        blocks.add(level + " " + command.name());
+        blocks.add(markdown(command.summary()) + ".");
+        code("text", usage(command, options, arguments));
+        if (!command.aliases().isEmpty()) {
+            blocks.add("Aliases: "
+                    + command.aliases().stream().map(CliReference::codeSpan).collect(Collectors.joining(", ")));
+        }
+        var footer = List.of(command.spec().usageMessage().footer());
+        notes(footer);
+        if (!arguments.isEmpty()) {
+            blocks.add(level + "# Arguments");
+            table(
+                    List.of("Argument", "Description"),
+                    arguments.stream()
+                            .map(argument -> List.of(codeSpan(argument.paramLabel()), markdown(description(argument))))
+                            .toList());
+        }
+        if (!options.isEmpty()) {
+            blocks.add(level + "# Options");
+            options(command, options);
+        }
+        var examples = footer.stream()
+                .filter(CliReference::isExample)
+                .map(line -> line.strip().replace("%%", "%"))
+                .toList();
+        if (!examples.isEmpty()) {
+            blocks.add(level + "# Examples");
+            code("sh", examples);
+        }
+        if (!subcommands.isEmpty()) {
+            blocks.add(level + "# Subcommands");
+            table(
+                    List.of("Command", "Description"),
+                    subcommands.stream()
+                            .map(entry -> commandRow(entry, "#" + entry.name().replace(' ', '-')))
+                            .toList());
+            subcommands.forEach(entry -> section(entry, "##"));
+        }
+    }
+
+    private static List<String> commandRow(Entry command, String link) {
+        return List.of("[" + codeSpan(command.name()) + "](" + link + ")", markdown(command.summary()));
+    }
+
+    private static List<String> usage(Entry command, List<OptionSpec> options, List<PositionalParamSpec> arguments) {
+        var words = new ArrayList<String>();
+        words.add(command.name());
+        if (!options.isEmpty()) {
+            words.add("[OPTIONS]");
+        }
+        options.stream()
+                .filter(option -> option.required())
+                .forEach(option -> words.add(option.longestName() + value(option)));
+        for (var argument : arguments) {
+            var label = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
+            words.add(argument.arity().min() == 0 ? "[" + label + "]" : label);
+        }
+        var own = String.join(" ", words);
+        if (command.children().isEmpty()) {
+            return List.of(own);
+        }
+        var group = command.name() + " COMMAND";
+        return own.equals(command.name()) ? List.of(group) : List.of(own, group);
+    }
+
+    /** A footer holds indented examples, followed by notes. */
+    private static boolean isExample(String line) {
+        return line.startsWith("  ");
+    }
+
+    private void notes(List<String> footer) {
+        var notes = HelpText.oneLine(footer.stream().filter(line -> !isExample(line)).toArray(String[]::new));
+        if (!notes.isEmpty()) {
+            blocks.add(markdown(notes));
+        }
+    }
+
+    private static Stream<OptionSpec> visibleOptions(Entry command) {
+        return command.spec().options().stream()
+                .filter(option -> !option.hidden())
+                .sorted(Comparator.comparing((OptionSpec option) -> option.longestName().replaceFirst("^-+", "")));
+    }
+
+    private static boolean isGlobal(OptionSpec option) {
+        return option.usageHelp() || option.inherited() || option.scopeType() == ScopeType.INHERIT;
+    }
+
+    private void options(Entry command, List<OptionSpec> options) {
+        table(
+                List.of("Option", "Default", "Description"),
+                options.stream().map(option -> optionRow(command, option)).toList());
+    }
+
+    /** Moves a trailing "(default: ...)" from the help text to its own column. */
+    private static List<String> optionRow(Entry command, OptionSpec option) {
+        var names = Arrays.stream(option.names())
+                .sorted(Comparator.comparingInt(String::length))
+                .collect(Collectors.joining(", "));
+        var text = description(option);
+        var defaultValue = option.required() ? "(required)" : "";
+        int start = text.lastIndexOf(DEFAULT_PREFIX);
+        if (start >= 0 && text.endsWith(")")) {
+            defaultValue = text.substring(start + DEFAULT_PREFIX.length(), text.length() - 1);
+            text = text.substring(0, start);
+        }
+        if (isRepeatable(command, option) && !text.contains("repeat")) {
+            text += " (repeatable)";
+        }
+        return List.of(codeSpan(names + value(option)), markdown(defaultValue), markdown(text));
+    }
+
+    private static boolean isRepeatable(Entry command, OptionSpec option) {
+        return option.isMultiValue()
+                && !(command.path().contains("service") && SINGLE_VALUED_SERVICE_FLAGS.contains(option.longestName()));
+    }
+
+    /** Returns the placeholder that follows an option's name; empty for a boolean flag. */
+    private static String value(OptionSpec option) {
+        if (option.type() == boolean.class) {
+            return "";
+        }
+        return option.arity().min() == 0 ? "[=" + option.paramLabel() + "]" : " " + option.paramLabel();
+    }
+
+    private static String description(ArgSpec argument) {
+        return HelpText.oneLine(argument.description());
+    }
+
+    private void code(String language, List<String> lines) {
+        blocks.add("```" + language + "\n" + String.join("\n", lines) + "\n```");
+    }
+
+    private void table(List<String> headings, List<List<String>> rows) {
+        var lines = new ArrayList<String>();
+        lines.add(row(headings));
+        lines.add("|" + " --- |".repeat(headings.size()));
+        rows.forEach(cells -> lines.add(row(cells)));
+        blocks.add(String.join("\n", lines));
+    }
+
+    private static String row(List<String> cells) {
+        return "| " + String.join(" | ", cells) + " |";
+    }
+
+    /** In a table, a pipe must be escaped even inside a code span. */
+    private static String codeSpan(String text) {
+        return "`" + text.replace("|", "\\|") + "`";
+    }
+
+    /** Converts plain help text to Markdown. */
+    static String markdown(String text) {
+        var result = new StringBuilder();
+        var code = CODE.matcher(text);
+        int end = 0;
+        while (code.find()) {
+            result.append(escape(text.substring(end, code.start())));
+            result.append(codeSpan(text.substring(code.start(), code.end())));
+            end = code.end();
+        }
+        return result.append(escape(text.substring(end))).toString();
+    }
+
+    private static String escape(String text) {
+        return SPECIAL.matcher(text).replaceAll("\\\\$0");
+    }
+}
