@@ -10,36 +10,39 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
 /*
- * When a container has ended, its engine lists all connections of the machine, and then removes those of the container by their clients'
- * addresses and ports. On a busy machine seconds lie between the two. The kernel remembers a closed connection for two minutes, and puts a new
- * one from the same port in its place: the engine would remove that one, and its client get a reset. Nothing happens to it where the old one was
- * forgotten before.
+ * When a container exits, the engine lists all of the host's connections and then deletes the container's entries by
+ * client address and port. On a busy host, seconds pass between these steps. The kernel keeps a closed connection for
+ * two minutes and replaces it with a new one from the same port. The engine would then delete the new entry, and its
+ * client would get a reset. Deleting the old entry first prevents that.
  */
-/** Has the connections of tasks that leave forgotten as soon as they are closed. */
+/** Deletes the connection tracking entries of draining tasks as soon as the connections close. */
 public final class ClosingConnections {
     public static final Duration PAUSE = Duration.ofMillis(250);
 
-    /** Ten minutes at least. Who is still connected then may be so for good. */
+    /** At least ten minutes. A client still connected by then may stay connected indefinitely. */
     static final int MOST_LOOKS = 2_400;
 
-    /** So the looks take a tenth of a core at most, however many connections the kernel knows. */
+    /** Limits scanning to a tenth of a core, however many connections the kernel tracks. */
     private static final int PAUSE_PER_LOOK = 9;
 
     private final UnaryOperator<Set<InetAddress>> forgetClosed;
     private final Duration pause;
 
-    /** By the task's address. */
+    /** The number of scans so far, by task address. */
     private final Map<InetAddress, Integer> looks = new HashMap<>();
 
     private boolean working;
 
-    /** {@code forgetClosed}: such as {@link ConnectionTable#forgetClosed}. {@code pause}: between two looks. */
+    /**
+     * {@code forgetClosed} is typically {@link ConnectionTable#forgetClosed}. {@code pause} is the interval between
+     * scans.
+     */
     public ClosingConnections(UnaryOperator<Set<InetAddress>> forgetClosed, Duration pause) {
         this.forgetClosed = forgetClosed;
         this.pause = pause;
     }
 
-    /** {@code tasks}: on this machine, to which no new connection is led. Returns at once. */
+    /** Starts watching local tasks that no longer receive new connections. Does not block. */
     public synchronized void add(Collection<InetAddress> tasks) {
         tasks.forEach(task -> looks.put(task, 0));
         if (!working && !looks.isEmpty()) {
@@ -67,7 +70,7 @@ public final class ClosingConnections {
         return Set.copyOf(looks.keySet());
     }
 
-    /** Whether any needs another look. One that was added meanwhile has had none. */
+    /** Whether any task needs another scan. A task added during this scan has not been scanned yet. */
     private synchronized boolean note(Set<InetAddress> connected) {
         looks.entrySet()
                 .removeIf(task ->

@@ -14,10 +14,10 @@ import java.nio.ByteOrder;
 import java.util.Optional;
 
 /**
- * A connection as the kernel describes it, with the numbers of {@code linux/netfilter/nfnetlink_conntrack.h}. It has two tuples of addresses and
- * ports: that of the client's packets, and that of the answers.
+ * A connection tracking entry, with the constants of {@code linux/netfilter/nfnetlink_conntrack.h}. It has two tuples
+ * of addresses and ports: the original (the client's packets) and the reply.
  *
- * @param attributes valid until the socket is used again that they came by
+ * @param attributes valid until the socket that received them is used again
  */
 record Connection(ByteBuffer attributes) {
     private static final int ORIGINAL = 1;
@@ -26,7 +26,7 @@ record Connection(ByteBuffer attributes) {
     private static final int ZONE = 18;
     private static final int FILTER = 25;
 
-    // The parts of a tuple, and theirs.
+    // The attributes of a tuple, and their nested attributes.
     private static final int ADDRESSES = 1;
     private static final int SOURCE = 1;
     private static final int DESTINATION = 2;
@@ -36,13 +36,13 @@ record Connection(ByteBuffer attributes) {
     private static final int PROTOCOL = 1;
     private static final int DESTINATION_PORT = 3;
 
-    // Which parts of each tuple a filter looks at.
+    // Filter attributes that select which fields of each tuple to match.
     private static final int OF_ORIGINAL = 1;
     private static final int OF_REPLY = 2;
     private static final int BY_SOURCE = 1;
     private static final int BY_PROTOCOL = 1 << 3;
 
-    // What is known of a connection of TCP.
+    // TCP protocol attributes.
     private static final int OF_TCP = 1;
     private static final int STATE = 1;
     private static final byte TIME_WAIT = 7;
@@ -52,9 +52,10 @@ record Connection(ByteBuffer attributes) {
     private static final byte[] NOTHING = {};
 
     /**
-     * The attributes that have the kernel list only such connections. One before Linux 5.8 does not know them, and lists all.
+     * Returns the attributes that make the kernel list only matching connections. Kernels before Linux 5.8 ignore them
+     * and list everything.
      *
-     * @param answering only where it {@link #filtersByAnswers}
+     * @param answering the reply source address; pass it only if {@link #filtersByAnswers} is true
      */
     static byte[] filter(Optional<Inet4Address> answering, boolean datagrams) {
         if (answering.isEmpty() && !datagrams) {
@@ -71,14 +72,18 @@ record Connection(ByteBuffer attributes) {
                         attribute(OF_REPLY, answering.isPresent() ? BY_SOURCE : 0)));
     }
 
-    /** Some kernels before 5.16 list nothing when they are asked for an answering address. {@code release}: as {@code uname -r} says it. */
+    /**
+     * Some kernels before 5.16 list nothing when filtering by reply address. {@code release} is the output of {@code
+     * uname -r}.
+     */
     static boolean filtersByAnswers(String release) {
         return release.matches("(5\\.(1[6-9])|[6-9]\\.|[1-9]\\d+\\.).*");
     }
 
     /**
-     * The attributes that name it to the kernel: by the tuple of its answers. A client may have begun a new connection from the same port since
-     * this one was listed, which another task answers. That has the same tuple of the client's packets, and often the same id.
+     * Returns the attributes that identify this entry to the kernel by its reply tuple. Since the listing, the client
+     * may have opened a new connection from the same port to another task. That connection has the same original tuple,
+     * and often the same ID.
      */
     byte[] name() {
         return joined(
@@ -98,7 +103,7 @@ record Connection(ByteBuffer attributes) {
         return transport(PROTOCOL).filter(number -> number.get(0) == UDP).isPresent();
     }
 
-    /** Whether both sides have closed it, or one has reset it; empty where it is not of TCP. */
+    /** Whether both sides have closed the connection or one has reset it; empty if it is not TCP. */
     Optional<Boolean> isClosed() {
         return find(attributes, OF_PROTOCOL)
                 .flatMap(known -> find(known, OF_TCP))
@@ -106,7 +111,7 @@ record Connection(ByteBuffer attributes) {
                 .map(state -> state.get(0) == TIME_WAIT || state.get(0) == CLOSE);
     }
 
-    /** The one that the client sends to; empty where the protocol has none. */
+    /** Returns the port that the client sends to; empty if the protocol has no ports. */
     Optional<Integer> port() {
         return transport(DESTINATION_PORT)
                 .map(port ->

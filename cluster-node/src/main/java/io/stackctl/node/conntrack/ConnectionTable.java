@@ -14,26 +14,31 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the kernel remembers of connections: they stay with the task that they were given, whatever the node's rules say later. */
+/**
+ * The kernel's connection tracking table. An entry keeps a connection pinned to its task, even after the node's rules
+ * change.
+ */
 public final class ConnectionTable implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionTable.class);
 
-    /** So many addresses get a reading each, in which the kernel leaves out all others: that costs far less than to be told all of TCP. */
+    /**
+     * Up to this many addresses get one filtered listing each, which is far cheaper than listing all TCP connections.
+     */
     private static final int MOST_READINGS = 4;
 
     private static final int TRIES = 3;
     private static final boolean BY_ANSWERS = Connection.filtersByAnswers(System.getProperty("os.version", ""));
 
-    /** Kept open: who closes such a socket waits until the kernel has cleared up after the last change of rules. */
+    /** Kept open, because closing such a socket blocks until the kernel has cleaned up after the last rule change. */
     private Optional<KernelConnections> kernel = Optional.empty();
 
     private String trouble = "";
     private boolean closed;
 
-    /** Why the kernel does not let this process at its connections; empty where it does. */
+    /** Returns why the kernel denies this process access to connection tracking, or empty if it has access. */
     public static Optional<String> refusal() {
         try (var kernel = new KernelConnections()) {
-            // A filter that next to nothing passes.
+            // A filter that matches almost nothing.
             kernel.list(KernelConnections.IPV6, Connection.filter(Optional.empty(), true), _ -> {});
             return Optional.empty();
         } catch (IOException failure) {
@@ -42,8 +47,8 @@ public final class ConnectionTable implements AutoCloseable {
     }
 
     /**
-     * What was remembered of them begins anew with the next packet. Where the kernel's list cannot be had, the log says so, and they stay
-     * where they are.
+     * Deletes the matching entries, so that the next packet is routed afresh. If the kernel's list cannot be read, logs
+     * a warning and leaves the entries.
      */
     public void forget(Collection<Connections> all) {
         var byAnswering = all.stream().collect(Collectors.groupingBy(Connections::answering));
@@ -55,9 +60,9 @@ public final class ConnectionTable implements AutoCloseable {
     }
 
     /**
-     * Forgets the closed connections of TCP that the kernel has led to these tasks.
+     * Deletes the entries of closed TCP connections that the kernel routed to these tasks.
      *
-     * @return the tasks that have open ones
+     * @return the tasks that still have open connections
      */
     public Set<InetAddress> forgetClosed(Set<InetAddress> tasks) {
         var connected = new HashSet<InetAddress>();
@@ -72,18 +77,18 @@ public final class ConnectionTable implements AutoCloseable {
         return connected;
     }
 
-    /** {@code ended}: is asked of the connections that these addresses answer. */
+    /** {@code ended} selects which of the connections served by these addresses to delete. */
     private synchronized void remove(Set<InetAddress> answering, boolean datagrams, Predicate<Connection> ended) {
         for (int tries = 1; tries <= TRIES && !closed; tries++) {
             try {
                 removeOnce(answering, datagrams, ended);
                 return;
             } catch (IOException failure) {
-                // Half of an answer may be left in them.
+                // The sockets may still hold part of a response.
                 closeSockets();
                 var words = String.valueOf(failure.getMessage());
                 if (tries == TRIES && !words.equals(trouble)) {
-                    LOG.warn("connections stay with tasks that have left: {}", words);
+                    LOG.warn("cannot delete connection tracking entries, so connections stay pinned to removed tasks: {}", words);
                     trouble = words;
                 }
             }
@@ -103,7 +108,7 @@ public final class ConnectionTable implements AutoCloseable {
         } else if (!ipv4.isEmpty()) {
             remove(KernelConnections.IPV4, Connection.filter(Optional.empty(), datagrams), answering, ended);
         }
-        // Asked for one address of IPv6, many kernels list all connections but those that have it.
+        // When filtering by an IPv6 address, many kernels list all connections except the matching ones.
         if (ipv4.size() < answering.size()) {
             remove(KernelConnections.IPV6, Connection.filter(Optional.empty(), datagrams), answering, ended);
         }
@@ -129,7 +134,7 @@ public final class ConnectionTable implements AutoCloseable {
         trouble = "";
     }
 
-    /** It forgets nothing afterwards. */
+    /** Closes the sockets. No entries are deleted afterwards. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -4,31 +4,31 @@ import java.net.InetAddress;
 import java.util.Optional;
 
 /**
- * Some of the connections that the kernel remembers: those that have all of this.
+ * Selects the connection tracking entries that match all of these conditions.
  *
- * @param answering the address that the kernel leads them to
- * @param datagrams whether only those of UDP are meant
+ * @param answering the address that the kernel routes them to
+ * @param datagrams whether to match only UDP
  * @param asked the address that the client sends to
  * @param port the port that the client sends to
  */
 public record Connections(
         InetAddress answering, boolean datagrams, Optional<InetAddress> asked, Optional<Integer> port) {
-    /** Whatever that address answers. */
+    /** Selects all connections served by the address. */
     public static Connections answeredBy(InetAddress answering) {
         return new Connections(answering, false, Optional.empty(), Optional.empty());
     }
 
-    /** What that address answers by UDP. */
+    /** Selects the UDP flows served by the address. */
     public static Connections datagramsAnsweredBy(InetAddress answering) {
         return new Connections(answering, true, Optional.empty(), Optional.empty());
     }
 
-    /** Those of them whose client sends to that address. */
+    /** Narrows the selection to clients that send to this address. */
     public Connections sentTo(InetAddress address) {
         return new Connections(answering, datagrams, Optional.of(address), port);
     }
 
-    /** Those of them whose client sends to that port. */
+    /** Narrows the selection to clients that send to this port. */
     public Connections sentToPort(int number) {
         return new Connections(answering, datagrams, asked, Optional.of(number));
     }

@@ -8,32 +8,38 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Has connections forgotten while nobody waits for it. All that comes in while the kernel's list is read takes one more reading. */
+/**
+ * Deletes connection tracking entries in the background. All requests that arrive during one listing are handled by one
+ * further listing.
+ */
 public final class EndingConnections {
     private final Consumer<Set<Connections>> forget;
 
-    /** No more than the cluster has addresses. */
+    /** Bounded by the number of addresses in the cluster. */
     private final Set<Connections> waiting = new HashSet<>();
 
     private Set<Connections> taken = Set.of();
     private boolean working;
 
-    /** {@code forget}: such as {@link ConnectionTable#forget}. */
+    /** {@code forget} is typically {@link ConnectionTable#forget}. */
     public EndingConnections(Consumer<Set<Connections>> forget) {
         this.forget = forget;
     }
 
-    /** Returns at once. */
+    /** Queues the deletions without blocking. */
     public synchronized void add(Collection<Connections> ended) {
         waiting.addAll(ended);
         if (!working && !waiting.isEmpty()) {
             working = true;
-            // A virtual one would keep its carrier from all others while it is in the kernel.
+            // A virtual thread would pin its carrier thread while it is in the kernel.
             Thread.ofPlatform().daemon().name("ending-connections").start(this::work);
         }
     }
 
-    /** Returns when nothing is left to forget of these addresses: new connections to them would be forgotten with the old ones. */
+    /**
+     * Waits until no deletions are pending for these addresses, so that new connections are not deleted with the old
+     * ones.
+     */
     public synchronized void await(Predicate<InetAddress> answering) throws InterruptedException {
         while (working
                 && Stream.concat(waiting.stream(), taken.stream())

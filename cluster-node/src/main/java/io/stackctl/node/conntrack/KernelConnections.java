@@ -5,25 +5,28 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 
-/** The two things that are asked of the kernel's connection tracking: to list connections, and to remove some. For one thread at a time. */
+/** Lists and deletes connection tracking entries over netlink. Not thread-safe. */
 final class KernelConnections implements AutoCloseable {
     static final int IPV4 = 2;
     static final int IPV6 = 10;
 
-    /** The kernel answers for each that has ended by itself, and a socket holds only so many answers. */
+    /**
+     * The kernel returns an error for each entry that has already expired, and a socket buffers only a limited number
+     * of responses.
+     */
     static final int REMOVED_AT_ONCE = 64;
 
     private static final int LIST = 0x101;
     private static final int REMOVE = 0x102;
 
-    /** No error, a connection that has ended by itself, and one that a network card has taken over. */
+    /** Success, an entry that has already expired, and an entry offloaded to a network card. */
     private static final Set<Integer> HARMLESS = Set.of(0, 2, 16);
 
     private final NetlinkSocket listing;
-    /** Another one, since connections are removed while the list is still read. */
+    /** A second socket, because entries are deleted while the list is still being read. */
     private final NetlinkSocket removing;
 
-    /** Hears of each connection. */
+    /** Receives each listed connection. */
     interface Reader {
         void read(Connection connection) throws IOException;
     }
@@ -38,8 +41,8 @@ final class KernelConnections implements AutoCloseable {
         }
     }
 
-    /** {@code filter}: of {@link Connection#filter}. */
-    @SuppressWarnings("ThreadPriorityCheck") // Nothing depends on who runs next.
+    /** {@code filter} comes from {@link Connection#filter}. */
+    @SuppressWarnings("ThreadPriorityCheck") // Correctness does not depend on scheduling.
     void list(int family, byte[] filter, Reader reader) throws IOException {
         listing.send(ByteBuffer.wrap(NetlinkMessages.request(LIST, NetlinkMessages.DUMP, 0, family, filter)));
         while (true) {
@@ -51,14 +54,17 @@ final class KernelConnections implements AutoCloseable {
                 }
                 reader.read(new Connection(message.attributes()));
             }
-            // Nothing here ever waits, so a virtual thread would keep its carrier to the end of the list.
+            // Nothing here blocks, so a virtual thread would otherwise hold its carrier until the end of the list.
             if (Thread.currentThread().isVirtual()) {
                 Thread.yield();
             }
         }
     }
 
-    /** {@code names}: of {@link Connection#name}, at most {@link #REMOVED_AT_ONCE}. Those that have ended meanwhile are passed over. */
+    /**
+     * {@code names} holds at most {@link #REMOVED_AT_ONCE} results of {@link Connection#name}. Entries that have
+     * expired meanwhile are skipped.
+     */
     void remove(int family, List<byte[]> names) throws IOException {
         if (names.isEmpty()) {
             return;
@@ -79,8 +85,7 @@ final class KernelConnections implements AutoCloseable {
 
     private static void require(boolean done, String what, NetlinkMessages.Message answer) throws IOException {
         if (!done) {
-            throw new IOException("the kernel refused to " + what + " with errno " + answer.errno()
-                    + "; that takes its module nf_conntrack_netlink, and a daemon with CAP_NET_ADMIN");
+            throw new IOException("the kernel refused to " + what + " (errno " + answer.errno() + "); this requires the nf_conntrack_netlink kernel module and a daemon with CAP_NET_ADMIN");
         }
     }
 

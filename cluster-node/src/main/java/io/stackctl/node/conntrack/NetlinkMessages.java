@@ -5,13 +5,16 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
 
-/** The form that all messages of netfilter have: a header, then attributes, each with its length and type. See {@code linux/netlink.h}. */
+/**
+ * Encodes and decodes netfilter messages: a header followed by attributes, each with a length and type. See {@code
+ * linux/netlink.h}.
+ */
 final class NetlinkMessages {
     private static final int REQUEST = 0x1;
     static final int ACKNOWLEDGE = 0x4;
     static final int DUMP = 0x300;
 
-    /** It is the acknowledgement, too, with the number 0. */
+    /** With error number 0, this is also the acknowledgment. */
     private static final int ERROR = 2;
 
     private static final int DONE = 3;
@@ -19,7 +22,7 @@ final class NetlinkMessages {
     private static final int HEADER = 16;
     private static final int TYPE_AT = 4;
     private static final int SEQUENCE_AT = 8;
-    /** The address family, and three bytes that are of no use here. */
+    /** The address family, plus three bytes that are unused here. */
     private static final int FAMILY = 4;
 
     private static final int ATTRIBUTE_HEADER = 4;
@@ -28,14 +31,14 @@ final class NetlinkMessages {
 
     private NetlinkMessages() {}
 
-    /** One that the kernel has sent. {@code body}: valid until its socket is used again. */
+    /** A message from the kernel. {@code body} is valid until its socket is used again. */
     record Message(int type, int sequence, ByteBuffer body) {
-        /** Whether it ends the answer to a request. */
+        /** Whether this message ends the response to a request. */
         boolean isLast() {
             return type == ERROR || type == DONE;
         }
 
-        /** Of a last one: 0 where all went well. */
+        /** Returns the error number of a final message; 0 on success. */
         int errno() {
             return -body.getInt(0);
         }
@@ -45,12 +48,12 @@ final class NetlinkMessages {
         }
     }
 
-    /** Takes the next message from what was received. */
+    /** Reads the next message from the received data. */
     static Message next(ByteBuffer received) throws IOException {
         int start = received.position();
         int length = received.remaining() < HEADER ? 0 : received.getInt(start);
         if (length < HEADER + FAMILY || length > received.remaining()) {
-            throw new IOException("a message of the kernel is cut off");
+            throw new IOException("truncated netlink message from the kernel");
         }
         received.position(Math.min(received.limit(), start + padded(length)));
         return new Message(
@@ -59,7 +62,7 @@ final class NetlinkMessages {
                 part(received, start + HEADER, length - HEADER));
     }
 
-    /** The value of the attribute of that type. */
+    /** Returns the value of the attribute with this type. */
     static Optional<ByteBuffer> find(ByteBuffer attributes, int type) {
         for (int at = 0; at + ATTRIBUTE_HEADER <= attributes.limit(); ) {
             int length = Short.toUnsignedInt(attributes.getShort(at));
@@ -107,7 +110,7 @@ final class NetlinkMessages {
         return attribute(type, ordered(Integer.BYTES).putInt(value).array());
     }
 
-    /** An attribute whose value is further ones. */
+    /** Encodes an attribute that contains other attributes. */
     static byte[] nested(int type, byte[]... attributes) {
         return attribute(type | NESTED, joined(attributes));
     }

@@ -15,10 +15,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /*
- * The kernel works on a message while it is sent, and on the next part of a long answer while the one before is received. So what is to be
- * received is there already, and no call ever waits.
+ * The kernel processes a message during the send, and prepares the next part of a long response during the previous
+ * receive. So the data to receive is always ready, and no call ever blocks.
  */
-/** A socket to the kernel's netfilter, in the network namespace of the thread that opens it. For one thread at a time. */
+/** A netfilter netlink socket in the network namespace of the thread that opens it. Not thread-safe. */
 final class NetlinkSocket implements AutoCloseable {
     private static final int AF_NETLINK = 16;
     private static final int SOCK_RAW = 3;
@@ -26,7 +26,7 @@ final class NetlinkSocket implements AutoCloseable {
     private static final int SOCK_CLOEXEC = 0x80000;
     private static final int NETLINK_NETFILTER = 12;
 
-    /** The kernel makes no part of an answer larger. */
+    /** The maximum size of one part of a kernel response. */
     private static final int BUFFER = 32 * 1024;
 
     private static final Linker.Option ERRNO = Linker.Option.captureCallState("errno");
@@ -53,14 +53,14 @@ final class NetlinkSocket implements AutoCloseable {
         return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature, ERRNO);
     }
 
-    /** {@code messages}: from its position to its limit. */
+    /** Sends {@code messages} from its position to its limit. */
     void send(ByteBuffer messages) throws IOException {
         long length = messages.remaining();
         buffer.clear().put(messages);
         var _ = checked("write", () -> (long) WRITE.invokeExact(state, descriptor, memory, length));
     }
 
-    /** The next part of an answer, which holds whole messages. It is overwritten by the next call of this socket. */
+    /** Returns the next part of a response, which holds whole messages. The next call on this socket overwrites it. */
     ByteBuffer receive() throws IOException {
         long length = checked("read", () -> (long) READ.invokeExact(state, descriptor, memory, (long) BUFFER));
         return buffer.clear().limit((int) length);
@@ -79,7 +79,7 @@ final class NetlinkSocket implements AutoCloseable {
         long result = result(call);
         if (result < 0) {
             long errno = Linker.Option.captureStateLayout().byteOffset(PathElement.groupElement("errno"));
-            throw new IOException(name + " of a netlink socket failed with errno " + state.get(JAVA_INT, errno));
+            throw new IOException(name + " on a netlink socket failed with errno " + state.get(JAVA_INT, errno));
         }
         return result;
     }
@@ -90,7 +90,7 @@ final class NetlinkSocket implements AutoCloseable {
         } catch (RuntimeException | Error own) {
             throw own;
         } catch (Throwable impossible) {
-            throw new IllegalStateException("functions of C throw nothing", impossible);
+            throw new IllegalStateException("unexpected exception from a native call", impossible);
         }
     }
 }

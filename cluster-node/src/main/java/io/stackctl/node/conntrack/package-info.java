@@ -1,6 +1,6 @@
 /**
- * What the kernel remembers of connections (its connection tracking), and how it is made to forget some of them:
- * {@link io.stackctl.node.conntrack.ConnectionTable}.
+ * Reads and deletes entries in the kernel's connection tracking table. Entry point: {@link
+ * io.stackctl.node.conntrack.ConnectionTable}.
  */
 @NullMarked
 package io.stackctl.node.conntrack;

@@ -5,7 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Closes connections beyond a number. */
+/** Closes new connections once the limit is reached. */
 @Sharable
 final class ConnectionCount extends ChannelInboundHandlerAdapter {
     private final int limit;

@@ -6,25 +6,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the name server of one node answers by itself, at one revision of the cluster. It is asked when a client asks: a change of the cluster
- * costs nothing for the names that nobody wants to know.
+ * The records that a node's DNS server serves itself, at one cluster revision. Lookups happen on demand, so a cluster
+ * change costs nothing for names that are never queried.
  */
 public interface Directory {
-    /** The container that has this address; empty for one that is not ours. */
+    /** Returns the container with this address, or empty if stackctl does not know it. */
     Optional<DnsTable.Client> client(InetAddress asking);
 
     /**
-     * The addresses behind a name on a network; empty if the network does not know it.
+     * Returns the addresses of a name on a network, or empty if the network has no such name.
      *
-     * @param name in lower case, without a dot at its end
-     * @param stack where several share the network, the one whose names are meant; empty for those of all
-     * @param asker the task that sent the query: it also sees those of its peers that are not healthy
+     * @param name in lower case, without a trailing dot
+     * @param stack on a shared network, the stack whose names to search; empty for all stacks
+     * @param asker the task that sent the query; it also sees its unhealthy peers
      */
     Optional<List<InetAddress>> addresses(String network, String name, Optional<String> stack, Optional<TaskKey> asker);
 
     /** The suffixes, in lower case, that select this network in a name such as {@code web.shop_default}. */
     List<String> domains(String network);
 
-    /** What a reverse lookup of an address of that network gives. */
+    /** Returns the result of a reverse lookup of an address on the network. */
     Optional<String> host(String network, InetAddress address);
 }

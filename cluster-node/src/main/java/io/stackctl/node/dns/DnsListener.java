@@ -15,7 +15,7 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Opens the pair of sockets, UDP and TCP, on which one address is served. */
+/** Opens the UDP and TCP sockets for one address. */
 final class DnsListener {
     private final EventLoops loops;
     private final Responder responder;
@@ -26,7 +26,7 @@ final class DnsListener {
         this.responder = responder;
     }
 
-    /** What came of an attempt to listen. */
+    /** The result of an attempt to listen. */
     sealed interface Outcome permits Bound, Failed {}
 
     record Failed(String reason) implements Outcome {}
@@ -42,7 +42,7 @@ final class DnsListener {
         }
     }
 
-    /** Both sockets or none. */
+    /** Binds both sockets or neither. */
     Outcome bind(InetAddress address, int port) {
         ChannelFuture udp = bindUdp(address, port).awaitUninterruptibly();
         if (!udp.isSuccess()) {

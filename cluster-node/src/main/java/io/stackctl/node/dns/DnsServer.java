@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The name server of a node. It listens on the gateway of each bridge, and a container gets the names of the networks
- * that it is attached to, told by the address it asks from; everything else is asked of the host's resolvers.
+ * A node's DNS server. It listens on the gateway of each bridge, identifies a container by its source address, and
+ * resolves the names on that container's networks. Other queries are forwarded to the host's resolvers.
  *
- * <p>{@link #use} may be called from any thread at any time. {@link #listenOn} and {@link #close} wait for sockets: one
- * caller at a time, never on an event loop.
+ * <p>{@link #use} may be called from any thread at any time. {@link #listenOn} and {@link #close} block on sockets:
+ * call them from one thread at a time, and never on an event loop.
  */
 public final class DnsServer implements AutoCloseable {
     private final DnsSettings settings;
@@ -28,7 +28,10 @@ public final class DnsServer implements AutoCloseable {
         this(loops, settings, List::of);
     }
 
-    /** {@code ofEngine}: the resolvers that take the place of the host's, if any. Asked on event loops, so it must not wait. */
+    /**
+     * {@code ofEngine} supplies the engine's resolvers, which replace the host's if there are any. It is called on
+     * event loops and must not block.
+     */
     public DnsServer(EventLoops loops, DnsSettings settings, Supplier<List<InetAddress>> ofEngine) {
         this.settings = settings;
         this.upstream = new Upstream(loops, settings, ofEngine);
@@ -36,24 +39,25 @@ public final class DnsServer implements AutoCloseable {
         this.listener = new DnsListener(loops, responder);
     }
 
-    /** An address that could not be listened on, and why; worth another try when bridges have changed. */
+    /** An address that could not be bound, and the reason. Worth retrying after bridges change. */
     public record ListenFailure(InetAddress address, String reason) {}
 
-    /** Answers from this from now on; questions that are being answered keep the one before. */
+    /** Switches to this directory. Queries in progress keep using the previous one. */
     public void use(Directory directory) {
         responder.use(new Names(directory));
     }
 
-    /** Listens on the usual port of exactly these addresses: {@link #listenOn(Set, int)}. */
+    /** Calls {@link #listenOn(Set, int)} with the configured port. */
     public List<ListenFailure> listenOn(Set<InetAddress> addresses) {
         return listenOn(addresses, settings.port());
     }
 
     /**
-     * Listens on that port of exactly these addresses, UDP and TCP. Sockets of addresses that stay are not touched. An address that
-     * fails (it does not exist yet, or the port is taken) is left out and tried again with the next call.
+     * Listens on the port of exactly these addresses, over UDP and TCP. Existing sockets for these addresses stay open.
+     * An address that fails, because it does not exist yet or the port is in use, is skipped and retried on the next
+     * call.
      *
-     * @return the failures; empty if all are listened on
+     * @return the failures; empty if all addresses are bound
      */
     public List<ListenFailure> listenOn(Set<InetAddress> addresses, int port) {
         upstream.exclude(addresses);
@@ -77,17 +81,17 @@ public final class DnsServer implements AutoCloseable {
         return List.copyOf(failures);
     }
 
-    /** How many questions it answered itself. */
+    /** Returns the number of queries resolved locally. */
     public long answered() {
         return responder.answered();
     }
 
-    /** How many questions it asked of the host's resolvers. */
+    /** Returns the number of queries forwarded to upstream resolvers. */
     public long passedOn() {
         return responder.passedOn();
     }
 
-    /** The addresses that are listened on now. */
+    /** Returns the currently bound addresses. */
     public Set<InetAddress> listening() {
         return Set.copyOf(bound.keySet());
     }

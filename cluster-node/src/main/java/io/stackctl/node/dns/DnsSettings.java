@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * How a name server runs; tests choose other ports and shorter waits.
+ * DNS server settings. Tests use other ports and shorter timeouts.
  *
- * @param resolvConf names the host's resolvers; read again when it changes
- * @param port where containers ask, UDP and TCP
- * @param upstreamPort where the host's resolvers are asked
- * @param upstreamTimeout how long one of them may take before the next is asked
- * @param lastTimeout how long the last or only one may take
- * @param queriesInFlight questions that wait for the host's resolvers at one time
+ * @param resolvConf the file that lists the host's resolvers; reread when it changes
+ * @param port the UDP and TCP port on which containers send queries
+ * @param upstreamPort the port of the upstream resolvers
+ * @param upstreamTimeout the timeout before the next resolver is tried
+ * @param lastTimeout the timeout for the last or only resolver
+ * @param queriesInFlight the maximum number of concurrent upstream queries
  */
 public record DnsSettings(
         Path resolvConf,
@@ -21,7 +21,7 @@ public record DnsSettings(
         Duration upstreamTimeout,
         Duration lastTimeout,
         int queriesInFlight) {
-    /** Port 53 on both sides and the limits of {@link Limits}. */
+    /** Returns settings with port 53 on both sides and the limits in {@link DnsLimits}. */
     public static DnsSettings standard(Path resolvConf) {
         return new DnsSettings(
                 resolvConf,

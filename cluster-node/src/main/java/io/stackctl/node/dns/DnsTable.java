@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All that the name server of one node answers by itself, at one revision of the cluster. Immutable; replaced whole
- * with {@link DnsServer#use}.
+ * All records that a node's DNS server serves itself, at one cluster revision. Immutable; replaced as a whole with
+ * {@link DnsServer#use}.
  *
- * @param clients who may ask for what, by the address that asks: one entry for each address of each container of ours
- *     on this node; an address without an entry is answered from the host's resolvers alone
- * @param zones the names of each network, by network id; a network without names needs no entry
+ * @param clients the clients by source address, with one entry per address of each of our local containers; queries
+ *     from other addresses go only to the host's resolvers
+ * @param zones the names of each network by network ID; a network without names needs no entry
  */
 public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones) implements Directory {
-    /** Knows nobody and nothing: every question goes to the host's resolvers. */
+    /** A table without clients or names, so every query goes to the host's resolvers. */
     public static final DnsTable EMPTY = new DnsTable(Map.of(), Map.of());
 
     public DnsTable {
@@ -51,11 +51,10 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
     /**
      * One container, as seen from one of its addresses.
      *
-     * @param networks ids of all networks that it is attached to; where two of them hold a name, the earlier one
-     *     answers, as in docker
-     * @param stack whose names it means first
-     * @param outside who answers what none of these networks knows
-     * @param ipv6 whether it is told IPv6 addresses: others may not know its own
+     * @param networks the IDs of all its networks; if two of them have a name, the first wins, as in Docker
+     * @param stack the stack whose names take precedence
+     * @param outside where queries for names unknown to these networks go
+     * @param ipv6 whether it receives IPv6 addresses; false if other containers may not know its IPv6 address
      * @param task empty for a container that is not a task
      */
     public record Client(
@@ -68,40 +67,40 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
             networks = List.copyOf(networks);
         }
 
-        /** A container that asks the host's resolvers for the rest. */
+        /** Returns a container that uses the host's resolvers for external names. */
         public static Client on(List<String> networks) {
             return new Client(networks, Optional.empty(), new Outside.HostResolvers());
         }
 
-        /** The same for one that is no task. */
+        /** Returns a standalone container that uses the host's resolvers for external names. */
         public static Client joined(List<String> networks) {
             return new Client(networks, Optional.empty(), new Outside.HostResolvers(), false, Optional.empty());
         }
     }
 
-    /** Who answers a question for a name that is not ours. */
+    /** Where queries for external names go. */
     public sealed interface Outside {
-        /** The resolvers that the engine is set to, else those of the host's resolv.conf. */
+        /** The resolvers configured in the engine, or else those in the host's resolv.conf. */
         record HostResolvers() implements Outside {}
 
-        /** The service's own list ({@code dns:}), asked in this order. */
+        /** The service's own resolvers ({@code dns:}), tried in order. */
         record Servers(List<InetAddress> addresses) implements Outside {
             public Servers {
                 addresses = List.copyOf(addresses);
             }
         }
 
-        /** Nobody: a container on internal networks only must not reach the outside through names either. */
+        /** No resolver. A container that is only on internal networks must not reach the outside through DNS either. */
         record Nobody() implements Outside {}
     }
 
     /**
      * The names of one network.
      *
-     * @param names addresses by name; case and a trailing dot do not matter. A name with no address exists (its
-     *     service has no serving task now): it is answered with nothing instead of being asked elsewhere
-     * @param stacks the names of each stack, where several share the network
-     * @param hosts the name that a reverse lookup of an address gives
+     * @param names addresses by name, ignoring case and a trailing dot. A name without addresses (its service has no
+     *     serving task) gets an empty response and is not forwarded
+     * @param stacks the names of each stack, if several stacks share the network
+     * @param hosts the reverse lookup result for each address
      */
     public record Zone(
             Map<String, List<InetAddress>> names,
@@ -116,12 +115,14 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
             hosts.values().forEach(Zone::requireHostName);
         }
 
-        /** Of a network with the services of one stack. */
+        /** Creates a zone for a network that only one stack uses. */
         public Zone(Map<String, List<InetAddress>> names, Map<InetAddress, String> hosts) {
             this(names, Map.of(), hosts);
         }
 
-        /** What a stack's task means: a network that is not shared is its own. */
+        /**
+         * Looks up a name for a task of the stack. On a network that is not shared, all names count as the stack's own.
+         */
         private Optional<List<InetAddress>> find(String name, Optional<String> stack) {
             var known = stack.isEmpty() || stacks.isEmpty() ? names : stacks.getOrDefault(stack.get(), Map.of());
             return Optional.ofNullable(known.get(name));
@@ -131,7 +132,7 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
             var canonical = new HashMap<String, List<InetAddress>>();
             names.forEach((name, addresses) -> {
                 if (canonical.put(DnsTable.canonical(name), List.copyOf(addresses)) != null) {
-                    throw new IllegalArgumentException("two entries for the name " + name);
+                    throw new IllegalArgumentException("duplicate entry for the name " + name);
                 }
             });
             return Map.copyOf(canonical);

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * One forwarded question: asks the servers in turn until one gives an answer worth passing on. Lives on one event loop
- * and ends by calling {@code done} once.
+ * One forwarded query. Tries the servers in order until one returns a usable response. Runs on one event loop and calls
+ * {@code done} exactly once.
  */
 final class Exchange {
     private final Upstream upstream;
@@ -27,10 +27,10 @@ final class Exchange {
     private int nextServer;
     private Optional<Attempt> current = Optional.empty();
 
-    /** What a server said that could not help; passed on if no other can. */
+    /** An unusable response, returned only if no other server does better. */
     private Optional<byte[]> lastResort = Optional.empty();
 
-    /** A question on its way to one server, by UDP or TCP. */
+    /** A pending query to one server, over UDP or TCP. */
     private record Attempt(InetSocketAddress server, int id, boolean tcp, Channel channel, ScheduledFuture<?> timeout) {
         void end() {
             timeout.cancel(false);
@@ -81,7 +81,7 @@ final class Exchange {
         connected.addListener(_ -> {
             if (!connected.isSuccess()) {
                 message.release();
-                // Where no socket could be made at all, netty tells so from a thread of its own.
+                // If the socket could not be created at all, Netty reports the failure on another thread.
                 loop.execute(() -> failed(channel));
                 return;
             }
@@ -93,7 +93,7 @@ final class Exchange {
         });
     }
 
-    /** The server is not there, hung up or let the time pass. */
+    /** Handles a server that is unreachable, closed the connection or timed out. */
     private void failed(Channel channel) {
         attempt(channel).ifPresent(attempt -> {
             upstream.silent(attempt.server());
@@ -106,7 +106,7 @@ final class Exchange {
         attempt(channel).ifPresent(attempt -> {
             switch (Reply.of(message, attempt.id(), query)) {
                 case FOREIGN -> {
-                    // Not to our question: the real answer may still come.
+                    // Not a response to our query; the real response may still arrive.
                 }
                 case UNHELPFUL -> {
                     end(attempt);
@@ -127,7 +127,9 @@ final class Exchange {
         });
     }
 
-    /** The current attempt, if it is the channel's: a late event of an earlier one means nothing. */
+    /**
+     * Returns the current attempt if it belongs to the channel, so that late events from earlier attempts are ignored.
+     */
     private Optional<Attempt> attempt(Channel channel) {
         return current.filter(attempt -> attempt.channel().equals(channel));
     }

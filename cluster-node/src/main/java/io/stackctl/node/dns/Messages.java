@@ -7,11 +7,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Writes the answers that we give ourselves. */
+/** Encodes the responses that this server generates itself. */
 final class Messages {
     /**
-     * Seconds that a client may keep an answer: it is good for the connection about to be made, so that after a change
-     * of the table nobody connects to an address that has left it.
+     * A response is valid only for the connection about to be made, so that no client connects to an address that has
+     * since been removed.
      */
     static final int TTL_SECONDS = 0;
 
@@ -27,8 +27,8 @@ final class Messages {
     private Messages() {}
 
     /**
-     * The addresses as A and AAAA records; as many as fit, and the mark "truncated" if not all do: resolvers that know
-     * no TCP then still have some.
+     * Encodes as many A and AAAA records as fit, and sets the truncated flag if some do not. Resolvers without TCP
+     * support then still get some addresses.
      */
     static byte[] addresses(Query query, List<InetAddress> addresses, int maxBytes) {
         ByteBuffer out = start(query, FLAG_AUTHORITATIVE, ResponseCode.NO_ERROR, maxBytes);
@@ -47,7 +47,7 @@ final class Messages {
         return finish(query, out);
     }
 
-    /** The name that a reverse lookup asked for. */
+    /** Encodes the response to a reverse lookup. */
     static byte[] hostName(Query query, String name, int maxBytes) {
         byte[] encoded = encode(name);
         ByteBuffer out = start(query, FLAG_AUTHORITATIVE, ResponseCode.NO_ERROR, maxBytes);
@@ -56,21 +56,21 @@ final class Messages {
         return finish(query, out);
     }
 
-    /** No records, only a code. */
+    /** Encodes a response with a code and no records. */
     static byte[] empty(Query query, ResponseCode code) {
         return finish(query, start(query, 0, code, Query.PLAIN_ANSWER_BYTES));
     }
 
-    /** No records and the mark "truncated": the client asks again over TCP. */
+    /** Encodes an empty response with the truncated flag, so that the client retries over TCP. */
     static byte[] truncated(Query query) {
         return finish(query, start(query, FLAG_TRUNCATED, ResponseCode.NO_ERROR, Query.PLAIN_ANSWER_BYTES));
     }
 
-    /** A header alone, for a message whose question we could not read. */
+    /** Encodes only a header, for a message whose question could not be parsed. */
     static byte[] headerOnly(Received.Unanswerable message) {
         ByteBuffer out = ByteBuffer.allocate(Query.HEADER_BYTES);
         out.putShort((short) message.id());
-        // The operation is echoed with the other bits that belong to the client.
+        // Echo the opcode and the other bits that the client controls.
         out.putShort((short)
                 (FLAG_RESPONSE | (message.flags() & 0x7900) | message.code().number()));
         return out.array();
@@ -103,7 +103,7 @@ final class Messages {
 
     private static byte[] finish(Query query, ByteBuffer out) {
         if (query.hasEdns()) {
-            // A client that speaks EDNS is told that we do, or it may not believe us next time (RFC 6891, 6.1.1).
+            // Confirm EDNS support to a client that uses it, or it may assume we have none (RFC 6891, 6.1.1).
             out.putShort(10, (short) 1);
             out.put((byte) 0).putShort((short) DnsRecordType.OPT.intValue());
             out.putShort((short) DnsLimits.UDP_ANSWER_BYTES).putInt(0).putShort((short) 0);

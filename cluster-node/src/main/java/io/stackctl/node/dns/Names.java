@@ -15,27 +15,27 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A {@link Directory} and whose turn it is behind each of its names. Safe for all threads. */
+/** Resolves names from a {@link Directory} and tracks the round-robin position of each name. Thread-safe. */
 final class Names {
     private final Directory directory;
     private final Map<Asked, Rotation> rotations = new ConcurrentHashMap<>();
 
-    /** A name that is there, as one of those who may ask for it means it. */
+    /** An existing name, together with the context in which a client looks it up. */
     private record Asked(String network, String name, Optional<String> stack, Optional<TaskKey> asker) {}
 
     Names(Directory directory) {
         this.directory = directory;
     }
 
-    /** What a lookup found. */
+    /** The result of a lookup. */
     sealed interface Found {
-        /** Addresses for the answer, in the order of this answer; none if the name has none of the asked kind. */
+        /** The addresses in response order; empty if the name has none of the requested type. */
         record Addresses(List<InetAddress> addresses) implements Found {}
 
-        /** The name of an address. */
+        /** The result of a reverse lookup. */
         record HostName(String name) implements Found {}
 
-        /** None of the client's networks knows the name. */
+        /** None of the client's networks has the name. */
         record Unknown() implements Found {}
     }
 
@@ -57,9 +57,9 @@ final class Names {
         if (known.isEmpty()) {
             return new Found.Unknown();
         }
-        // A name that is ours never goes elsewhere, also while no task serves it: another resolver's "no such name"
-        // may be remembered for minutes. An answer with neither records nor SOA is not (RFC 2308, 5), and for IPv6
-        // it makes resolvers go on with the IPv4 answer.
+        // Never forward one of our names, even while no task serves it: another resolver's NXDOMAIN may be cached for
+        // minutes. A response with neither records nor SOA is not cached (RFC 2308, 5), and for an IPv6 query it makes
+        // resolvers use the IPv4 response.
         var kind = kind(question.type());
         boolean ipv6 = client.ipv6();
         return known.stream()
@@ -131,7 +131,7 @@ final class Names {
         return type == DnsRecordType.ANY.intValue() ? _ -> true : _ -> false;
     }
 
-    /** Which addresses a type of record can carry. */
+    /** Selects the addresses that a record type can carry. */
     interface Kind {
         boolean accepts(InetAddress address);
     }

@@ -5,15 +5,15 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * One question as it came in. Messages are kept as bytes and not as netty's decoded records, because those lose the
- * compressed names inside of SOA, MX or SRV data, and what we forward must arrive unchanged.
+ * One received DNS query. Messages are kept as bytes because Netty's decoded records lose the compressed names in SOA,
+ * MX and SRV data, and forwarded messages must arrive unchanged.
  */
 final class Query implements Received {
     static final int HEADER_BYTES = 12;
     static final int CLASS_IN = 1;
     static final int CLASS_ANY = 255;
 
-    /** The UDP answer that a client without EDNS takes (RFC 1035, 4.2.1). */
+    /** Maximum UDP response size for a client without EDNS (RFC 1035, 4.2.1). */
     static final int PLAIN_ANSWER_BYTES = 512;
 
     private static final int TYPE_OPT = 41;
@@ -30,7 +30,7 @@ final class Query implements Received {
         this.ednsBytes = ednsBytes;
     }
 
-    /** Reads a message of a client; never throws, whatever the bytes are. */
+    /** Parses a client's message. Never throws, whatever the input. */
     static Received read(byte[] bytes) {
         if (bytes.length < HEADER_BYTES) {
             return new Received.Noise();
@@ -39,7 +39,7 @@ final class Query implements Received {
         int id = Short.toUnsignedInt(in.getShort());
         int flags = Short.toUnsignedInt(in.getShort());
         if ((flags & FLAGS_RESPONSE) != 0) {
-            // Answering answers is how two name servers end up talking to each other for ever.
+            // Responding to responses could make two servers loop forever.
             return new Received.Noise();
         }
         if ((flags & FLAGS_OPCODE) != 0) {
@@ -90,17 +90,17 @@ final class Query implements Received {
         return ednsBytes.isPresent();
     }
 
-    /** The largest answer over UDP that this client takes, within our own bound. */
+    /** Returns the largest UDP response that this client accepts, capped at {@code bound}. */
     int udpAnswerBytes(int bound) {
         return Math.clamp(ednsBytes.orElse(PLAIN_ANSWER_BYTES), PLAIN_ANSWER_BYTES, bound);
     }
 
-    /** The question section as it was written, with its letters' case. */
+    /** Returns the question section as received, with its case preserved. */
     byte[] questionBytes() {
         return Arrays.copyOfRange(bytes, HEADER_BYTES, question.end());
     }
 
-    /** The whole message under another id. */
+    /** Returns the whole message with a different ID. */
     byte[] withId(int id) {
         return Messages.withId(bytes, id);
     }

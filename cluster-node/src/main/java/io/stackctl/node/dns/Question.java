@@ -5,19 +5,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What is asked for.
+ * The question section of a DNS message.
  *
- * @param name lower-case, labels joined by dots, no dot at the end; a dot inside of a label is written {@code \.}, so
- *     that it never equals a name of ours
- * @param type record type number
- * @param recordClass class number, 1 for the internet
- * @param end offset behind the question in its message
+ * @param name in lower case, with labels joined by dots and no trailing dot; a dot inside a label is written {@code
+ *     \.}, so that it never equals one of our names
+ * @param type the record type number
+ * @param recordClass the class number, 1 for IN
+ * @param end the offset just past the question in its message
  */
 record Question(String name, int type, int recordClass, int end) {
     private static final int NAME_BYTES = 255;
     private static final int LABEL_BYTES = 63;
 
-    /** Reads the question at the buffer's position and moves behind it; empty if the bytes are no question. */
+    /** Parses the question at the buffer's position and advances past it. Returns empty if it is malformed. */
     static Optional<Question> read(ByteBuffer in) {
         var name = new StringBuilder();
         int start = in.position();
@@ -26,7 +26,7 @@ record Question(String name, int type, int recordClass, int end) {
             if (length == 0) {
                 return in.remaining() >= 4 ? Optional.of(end(name.toString(), in)) : Optional.empty();
             }
-            // Longer means a pointer: there is nothing before a question that it could point to.
+            // A larger length is a compression pointer, and nothing precedes the question that it could point to.
             if (length > LABEL_BYTES || length > in.remaining() || in.position() - start + length > NAME_BYTES) {
                 return Optional.empty();
             }

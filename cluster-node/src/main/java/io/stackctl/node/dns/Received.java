@@ -1,10 +1,10 @@
 package io.stackctl.node.dns;
 
-/** What a message of a client turned out to be. */
+/** The result of parsing a client's message. */
 sealed interface Received permits Query, Received.Unanswerable, Received.Noise {
-    /** A message with a header but no question that we could answer; it gets the code alone. */
+    /** A message with a header but no usable question. The response contains only the code. */
     record Unanswerable(int id, int flags, ResponseCode code) implements Received {}
 
-    /** Too short for a header, or itself an answer: dropped. */
+    /** A message that is too short for a header or is itself a response. It is dropped. */
     record Noise() implements Received {}
 }

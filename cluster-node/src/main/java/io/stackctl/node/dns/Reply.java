@@ -3,13 +3,13 @@ package io.stackctl.node.dns;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** What a message from a server means for the question that we asked it. */
+/** Classifies a message from an upstream server in relation to the query sent to it. */
 enum Reply {
-    /** Of another id, another question, or no answer at all. */
+    /** It has a different ID or question, or is not a response. */
     FOREIGN,
-    /** The server cannot say; another one may. */
+    /** The server could not resolve the query; another server might. */
     UNHELPFUL,
-    /** To be passed on, also when it says that there is no such name. */
+    /** A response to return to the client, including NXDOMAIN. */
     ANSWER;
 
     private static final int FLAG_RESPONSE = 0x8000;
@@ -27,7 +27,7 @@ enum Reply {
         boolean unhelpful = code != ResponseCode.NO_ERROR.number() && code != ResponseCode.NO_SUCH_NAME.number();
         int questions = Short.toUnsignedInt(in.getShort(4));
         if (questions == 0) {
-            // Some servers leave the question out of a refusal.
+            // Some servers omit the question from a refusal.
             return unhelpful ? UNHELPFUL : FOREIGN;
         }
         in.position(Query.HEADER_BYTES);

@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The host's resolvers as its resolv.conf names them now. Reads the file where it is asked: it is small, local, and
- * looked at no more often than it was told to.
+ * Provides the resolvers currently listed in the host's resolv.conf. Reads on the calling thread, because the file is
+ * small, local and checked at most once per interval.
  */
 final class ResolvConf {
     private final Path path;
     private final Duration recheck;
     private volatile Reading reading = new Reading(Optional.empty(), List.of(), Optional.empty());
 
-    /** What the file said; {@code checked} is in the time of {@link System#nanoTime}. */
+    /** The file's parsed contents. {@code checked} is a {@link System#nanoTime} value. */
     private record Reading(Optional<Version> version, List<InetAddress> servers, Optional<Long> checked) {}
 
     private record Version(FileTime modified, long size) {}
@@ -31,7 +31,7 @@ final class ResolvConf {
         this.recheck = recheck;
     }
 
-    /** The resolvers in the file's order; none if there is no such file. */
+    /** Returns the resolvers in file order; empty if the file does not exist. */
     List<InetAddress> servers() {
         Reading last = reading;
         long now = System.nanoTime();
@@ -52,7 +52,7 @@ final class ResolvConf {
                     : new Reading(
                             version, parse(Files.readString(path, StandardCharsets.ISO_8859_1)), Optional.of(now));
         } catch (IOException _) {
-            // The file is being replaced, or the host has no resolver: the answer to both is "ask again soon".
+            // The file is being replaced, or the host has no resolver. Either way, check again soon.
             return new Reading(Optional.empty(), List.of(), Optional.of(now));
         }
     }
@@ -69,7 +69,7 @@ final class ResolvConf {
         try {
             return Stream.of(InetAddress.ofLiteral(words[1]));
         } catch (IllegalArgumentException _) {
-            // The C library passes over what it cannot read as well, such as an interface that is gone after a "%".
+            // The C library also skips entries that it cannot parse, such as a missing interface after "%".
             return Stream.empty();
         }
     }

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
-/** Decides what a client is answered: from our names, or by asking elsewhere. */
+/** Responds to a client's query, either from our names or by forwarding it upstream. */
 final class Responder {
     private static final int TCP_ANSWER_BYTES = 0xFFFF;
 
     private final Upstream upstream;
     private final LongAdder answered = new LongAdder();
     private final LongAdder passedOn = new LongAdder();
-    /** Empty in the first moment of a daemon: who asks then is not answered, and asks again. */
+    /** Empty just after the daemon starts. Queries then get no response, so clients retry. */
     private volatile Optional<Names> names = Optional.empty();
 
     Responder(Upstream upstream) {
@@ -24,22 +24,22 @@ final class Responder {
         this.names = Optional.of(names);
     }
 
-    /** Questions for names of ours. */
+    /** Returns the number of queries for our names. */
     long answered() {
         return answered.sum();
     }
 
-    /** Questions for other names. */
+    /** Returns the number of queries for external names. */
     long passedOn() {
         return passedOn.sum();
     }
 
-    /** Answers a datagram; at most one answer, within the size that the client takes. */
+    /** Handles a UDP query. Sends at most one response, within the size that the client accepts. */
     void overUdp(InetAddress client, byte[] message, EventLoop loop, Consumer<byte[]> answer) {
         respond(client, message, false, loop, answer);
     }
 
-    /** Answers a message of a connection; at most one answer. */
+    /** Handles a TCP query. Sends at most one response. */
     void overTcp(InetAddress client, byte[] message, EventLoop loop, Consumer<byte[]> answer) {
         respond(client, message, true, loop, answer);
     }
@@ -49,7 +49,7 @@ final class Responder {
             case Query query -> names.ifPresent(known -> respond(client, query, known, tcp, loop, answer));
             case Received.Unanswerable unanswerable -> answer.accept(Messages.headerOnly(unanswerable));
             case Received.Noise() -> {
-                // Whoever sent it waits for no answer.
+                // The sender expects no response.
             }
         }
     }
@@ -63,7 +63,7 @@ final class Responder {
             case Names.Found.Addresses(var addresses) -> answer.accept(Messages.addresses(query, addresses, maxBytes));
             case Names.Found.HostName(var name) -> answer.accept(Messages.hostName(query, name, maxBytes));
             case Names.Found.Unknown() ->
-                // A client on UDP is told to come back over TCP: fetching the whole answer for it would be in vain.
+                // A UDP client is told to retry over TCP, so fetching the complete response for it would be wasted.
                 upstream.ask(
                         query,
                         current.outside(client),

@@ -1,6 +1,6 @@
 package io.stackctl.node.dns;
 
-/** The response codes that we send or tell apart (RFC 1035, 4.1.1). */
+/** The response codes that this server sends or distinguishes (RFC 1035, 4.1.1). */
 enum ResponseCode {
     NO_ERROR(0),
     FORMAT_ERROR(1),

@@ -4,11 +4,11 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the names of reverse lookups: {@code 4.3.2.1.in-addr.arpa} asks for 1.2.3.4. */
+/** Parses reverse lookup names: {@code 4.3.2.1.in-addr.arpa} stands for 1.2.3.4. */
 final class ReverseName {
     private static final String IPV4 = ".in-addr.arpa";
 
-    /** Before it stand the digits of the whole address, each by itself and the last one first. */
+    /** Preceded by all hex digits of the address, one per label, in reverse order. */
     private static final String IPV6 = ".ip6.arpa";
 
     private static final int DIGITS = 32;

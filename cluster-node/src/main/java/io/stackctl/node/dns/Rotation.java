@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The addresses of one name; each answer starts with the next of them, for clients take the first. */
+/**
+ * The addresses of one name in round-robin order. Each response starts with the next address, because clients use the
+ * first.
+ */
 final class Rotation {
     private final List<InetAddress> addresses;
 
-    /** Starts anywhere: frequent changes of the table would otherwise favour the first address of each. */
+    /** Starts at a random position, because frequent table changes would otherwise favor the first address. */
     private final AtomicInteger turn =
             new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
@@ -19,7 +22,7 @@ final class Rotation {
         this.addresses = addresses;
     }
 
-    /** The addresses of the kind asked for; only a question that gets any counts as a turn. */
+    /** Returns the addresses of the requested kind. A query that gets none does not advance the rotation. */
     List<InetAddress> next(Names.Kind kind) {
         var fitting = new ArrayList<InetAddress>(addresses.size());
         for (InetAddress address : addresses) {

@@ -11,7 +11,10 @@ import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** Questions of one connection. While any is being answered no more are read: they wait in the socket of the client. */
+/**
+ * Handles the queries on one TCP connection. Reading pauses while a query is in progress, so further queries wait in
+ * the socket.
+ */
 final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
     private final Responder responder;
 

@@ -9,7 +9,7 @@ import io.netty.channel.socket.DatagramPacket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** Questions that come as datagrams. */
+/** Handles queries that arrive over UDP. */
 final class UdpQueries extends SimpleChannelInboundHandler<DatagramPacket> {
     private final Responder responder;
 
@@ -29,7 +29,7 @@ final class UdpQueries extends SimpleChannelInboundHandler<DatagramPacket> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // A client that went away without its answer (ICMP) must not cost the others their socket.
+        // An ICMP error from a client that went away must not close the socket for other clients.
         if (!(cause instanceof IOException)) {
             context.fireExceptionCaught(cause);
         }

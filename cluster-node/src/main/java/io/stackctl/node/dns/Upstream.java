@@ -16,9 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Asks other name servers what we do not know ourselves. Every question goes out from a socket of its own, connected to
- * the server: the kernel drops what comes from elsewhere, the port is a second random number that a forger has to guess,
- * and a server that is not there is known at once.
+ * Forwards queries to upstream DNS servers. Each query uses its own connected socket, so the kernel drops packets from
+ * other sources, a spoofer must guess the port as well as the ID, and an unreachable server is detected immediately.
  */
 final class Upstream {
     private final EventLoops loops;
@@ -28,10 +27,10 @@ final class Upstream {
     private final SecureRandom random = new SecureRandom();
     private final AtomicInteger inFlight = new AtomicInteger();
 
-    /** Servers that did not answer of late, with the nanoTime until which others are asked first. */
+    /** Servers that recently failed to respond, with the nanoTime until which other servers are tried first. */
     private final Map<InetSocketAddress, Long> penalties = new ConcurrentHashMap<>();
 
-    /** Addresses that we answer on; asking them would be asking ourselves. */
+    /** Our own listening addresses. Forwarding to them would loop. */
     private volatile Set<InetAddress> own = Set.of();
 
     Upstream(EventLoops loops, DnsSettings settings, Supplier<List<InetAddress>> ofEngine) {
@@ -46,10 +45,10 @@ final class Upstream {
     }
 
     /**
-     * Forwards the question and gives exactly one answer, on the given loop: the server's, or SERVFAIL when no server
-     * answered, there is none, or too many questions wait already.
+     * Forwards the query and delivers exactly one response on the given loop: the server's response, or SERVFAIL if no
+     * server responded, there is no server, or too many queries are pending.
      *
-     * @param complete whether an answer that a server cut short is fetched whole, over TCP
+     * @param complete whether to fetch a truncated response again over TCP
      */
     void ask(Query query, Outside outside, boolean complete, EventLoop loop, Consumer<byte[]> answer) {
         List<InetSocketAddress> servers = servers(outside);

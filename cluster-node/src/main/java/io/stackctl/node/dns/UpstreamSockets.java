@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The sockets of one question to one server: whole messages in and out, and word of a broken connection. */
+/** Opens the socket for one upstream query. It exchanges whole messages and reports a broken connection. */
 final class UpstreamSockets {
     private static final int TCP_MESSAGE_BYTES = 0xFFFF;
 
@@ -88,7 +88,7 @@ final class UpstreamSockets {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            // ICMP "port unreachable" arrives here, and so does a frame that makes no sense.
+            // ICMP "port unreachable" and malformed frames both arrive here.
             broken.accept(context.channel());
             if (!(cause instanceof IOException)) {
                 context.fireExceptionCaught(cause);

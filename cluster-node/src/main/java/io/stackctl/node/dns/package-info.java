@@ -1,6 +1,6 @@
 /**
- * The name server of one node: answers containers with the names of their own networks and asks the host's resolvers
- * for the rest. Entry point: {@link io.stackctl.node.dns.DnsServer}.
+ * A node's DNS server. It resolves names on a container's own networks and forwards other queries to the host's
+ * resolvers. Entry point: {@link io.stackctl.node.dns.DnsServer}.
  */
 @NullMarked
 package io.stackctl.node.dns;

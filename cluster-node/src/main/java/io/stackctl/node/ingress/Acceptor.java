@@ -1,10 +1,10 @@
 package io.stackctl.node.ingress;
 
-/** Takes what arrives at a published port to its backends. */
+/** Forwards traffic arriving at a published port to its backends. */
 sealed interface Acceptor permits TcpAcceptor, UdpFlows {
-    /** Sends new connections, and further datagrams of known clients, to its backends. */
+    /** Routes new connections, and further datagrams from known clients, to this frontend's backends. */
     void use(Frontend frontend);
 
-    /** The port is no longer listened on. */
+    /** Called when the port has been closed. */
     void closed();
 }

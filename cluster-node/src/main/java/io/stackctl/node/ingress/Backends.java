@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The backends of one published port, which change while connections are being made. Safe for all threads. */
+/** The backends of one published port, which can change while connections are being made. Thread-safe. */
 final class Backends {
     private volatile List<Backend> current;
     private final AtomicInteger turn = new AtomicInteger();
@@ -27,7 +27,7 @@ final class Backends {
         return current.contains(backend);
     }
 
-    /** The ids of all that are reached at the same address: tasks of another node share it. */
+    /** Returns the IDs of all backends at this address. Tasks on the same remote node share an address. */
     List<String> at(InetSocketAddress address) {
         return current.stream()
                 .filter(backend -> backend.address().equals(address))
@@ -35,7 +35,7 @@ final class Backends {
                 .toList();
     }
 
-    /** The backend whose turn it is among those whose ids were not tried yet. */
+    /** Returns the next backend in round-robin order, skipping the IDs already tried. */
     Optional<Backend> next(Set<String> tried) {
         List<Backend> untried = tried.isEmpty()
                 ? current

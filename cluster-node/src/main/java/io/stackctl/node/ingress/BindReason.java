@@ -2,7 +2,7 @@ package io.stackctl.node.ingress;
 
 import java.util.Objects;
 
-/** Says in the user's words why the kernel did not let us have a port. */
+/** Explains to the user why a port could not be bound. */
 final class BindReason {
     private BindReason() {}
 
@@ -21,12 +21,12 @@ final class BindReason {
             return "port " + number + ": this node has no address " + port.host();
         }
         if (text.contains("ermission denied")) {
-            return "port " + number + ": the daemon may not listen below port 1024 (run it as root)";
+            return "port " + number + ": the daemon is not permitted to listen on ports below 1024 (run it as root)";
         }
         return "port " + number + " (" + port.host() + "): " + text;
     }
 
-    /** The kernel's text; the exception's class differs by transport. */
+    /** Returns the kernel's error text, because the exception class differs by transport. */
     private static String text(Throwable cause) {
         return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     }

@@ -8,11 +8,11 @@ import io.netty.util.UncheckedBooleanSupplier;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds what all connections together hold between the socket that they read and the one that they write. A thousand
- * slow downloads must not take the memory that the rest of the daemon lives on. Safe for all threads.
+ * Limits the total data that all connections buffer between reading and writing, so that a thousand slow downloads
+ * cannot exhaust the daemon's memory. Thread-safe.
  */
 public final class BufferBudget implements RecvByteBufAllocator {
-    /** Bytes of one read while the budget is spent: what every connection may hold then. */
+    /** The read size while the budget is exhausted, which is also what each connection may buffer then. */
     private static final int SMALL_READ_BYTES = 2048;
 
     private final AdaptiveRecvByteBufAllocator reads =
@@ -36,7 +36,7 @@ public final class BufferBudget implements RecvByteBufAllocator {
         return held.get();
     }
 
-    /** Bytes that one direction of a connection may hold now and still be read from. */
+    /** Returns how many bytes one direction of a connection may currently buffer before reading pauses. */
     int allowance() {
         return isSpent() ? 0 : IngressLimits.BUFFER_BYTES;
     }
@@ -46,7 +46,7 @@ public final class BufferBudget implements RecvByteBufAllocator {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // The interface asks for it; netty has no other that the transports take.
+    @SuppressWarnings("deprecation") // The interface requires this type, and Netty's transports accept no other.
     public Handle newHandle() {
         return new SmallWhenSpent((ExtendedHandle) reads.newHandle());
     }

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A published port and who serves it.
+ * A published port and its backends.
  *
  * @param port where to listen
- * @param service the name of its service, for messages
- * @param backends the tasks in the load balancer now; connections go to each in turn. With none, new TCP connections
+ * @param service the service's name, for messages
+ * @param backends the tasks currently in the load balancer, used in round-robin order. If empty, new TCP connections
  *     are held for a while
- * @param own tasks of this node, for connections that other nodes pass on
- * @param hold how long a connection waits for a first backend; empty means as long as the proxy's settings say
- * @param proxyProtocol whether backends are told the client's address by a {@link ProxyHeader}
+ * @param own the local tasks, for connections that other nodes forward
+ * @param hold how long a connection waits for a first backend; empty for the proxy's default
+ * @param proxyProtocol whether backends receive the client's address in a {@link ProxyHeader}
  */
 public record Frontend(
         PublishedPort port,
@@ -27,7 +27,7 @@ public record Frontend(
         own = List.copyOf(own);
     }
 
-    /** Of a node that no other passes anything on to. */
+    /** Creates a frontend for a node that receives no forwarded connections. */
     public Frontend(PublishedPort port, String service, List<Backend> backends) {
         this(port, service, backends, List.of(), Optional.empty(), false);
     }

@@ -2,49 +2,58 @@ package io.stackctl.node.ingress;
 
 import java.time.Duration;
 
-/** Bounds of the proxy for published ports. */
+/** Limits of the proxy for published ports. */
 public final class IngressLimits {
     private IngressLimits() {}
 
-    /** Connections through the proxy that are open at one time; each takes two sockets. Further ones are closed. */
+    /** Maximum open connections through the proxy; each uses two sockets. Further connections are closed. */
     public static final int CONNECTIONS = 8192;
 
-    /** Connections of one published port; at this number it stops accepting and clients wait in the kernel's queue. */
+    /**
+     * Maximum connections per published port. At this limit the port stops accepting, and clients wait in the kernel's
+     * backlog.
+     */
     public static final int CONNECTIONS_OF_PORT = 4096;
 
-    /** How long a connect to a backend may take before the next is tried. */
+    /** Connect timeout for one backend, after which the next is tried. */
     public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-    /** How long a connection waits for a first backend of its service, unless its port says otherwise. */
+    /** How long a connection waits for its service's first backend, unless the port overrides it. */
     public static final Duration HOLD = Duration.ofSeconds(5);
 
-    /** Connections of one published port that wait for a first backend; further ones are closed. */
+    /** Maximum connections per published port that wait for a first backend. Further connections are closed. */
     public static final int HELD_OF_PORT = 256;
 
-    /** Connections of all published ports that wait for a first backend; the rest is for services that answer. */
+    /**
+     * Maximum waiting connections across all published ports, which leaves the rest for services that have backends.
+     */
     public static final int HELD = 2048;
 
-    /** Bytes that one direction of a connection holds before its source is no longer read. */
+    /** Bytes that one direction of a connection may buffer before reading pauses. */
     public static final int BUFFER_BYTES = 64 * 1024;
 
-    /** Bytes that all connections together hold before each may hold only what one read brought. */
+    /** Total bytes that all connections may buffer before each is limited to a single read. */
     public static final long BUFFERS_BYTES = 8L << 20;
 
-    /** Bytes of one read from a connection. */
+    /** Maximum size of one read from a connection. */
     public static final int READ_BYTES = 64 * 1024;
 
     /**
-     * Kernel receive buffer of a connection to a backend, in bytes. When a peer ends its side, netty's epoll transport
-     * reads all that the kernel still holds, paused or not; without this bound that is 6 MiB for a slow download.
+     * Kernel receive buffer of a backend connection, in bytes. When a peer half-closes, Netty's epoll transport reads
+     * everything that the kernel has buffered, even while reading is paused. Without this limit that is 6 MiB for a
+     * slow download.
      */
     public static final int BACKEND_RECEIVE_BUFFER = 256 * 1024;
 
-    /** Clients of one published UDP port that are remembered; the one silent for longest makes room. */
+    /** Maximum clients tracked per published UDP port. The client that has been idle longest is evicted. */
     public static final int FLOWS_OF_PORT = 1024;
 
-    /** A UDP client that is silent in both directions for this long is forgotten; as docker's proxy does. */
+    /** A UDP flow expires after this long without traffic in either direction, as in Docker's proxy. */
     public static final Duration FLOW_IDLE = Duration.ofSeconds(90);
 
-    /** Local addresses for which one published UDP port keeps a socket of its own, so that replies come from them. */
+    /**
+     * Maximum local addresses for which a published UDP port keeps a separate socket, so that replies come from the
+     * right address.
+     */
     public static final int REPLY_ADDRESSES = 64;
 }

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Serves the published ports of a node: takes each connection to one of the port's backends, in turn. A backend that
- * does not take the connection is followed by the next; with no backend at all a connection is held for some seconds.
- * What is established lives until one of its sides ends it, whatever tables come; only {@link #drop} cuts it.
+ * Serves a node's published ports by proxying each connection to one of the port's backends in round-robin order. If a
+ * backend does not accept, the next is tried. With no backend at all, a connection is held for a few seconds. An
+ * established connection survives backend changes and lasts until either side closes it or {@link #drop} is called.
  *
- * <p>{@link #use} and {@link #close} wait for sockets: one caller at a time, never on an event loop. The others may be
- * called from any thread at any time.
+ * <p>{@link #use} and {@link #close} block on sockets: call them from one thread at a time, and never on an event loop.
+ * The other methods may be called from any thread at any time.
  */
 public final class IngressProxy implements AutoCloseable {
     private final Shared shared;
@@ -27,11 +27,11 @@ public final class IngressProxy implements AutoCloseable {
     }
 
     /**
-     * Serves exactly these from now on. A port that was served before keeps its socket and its connections, and only
-     * its backends change. New ports are opened before old ones are closed, unless the two exclude each other. What
-     * fails leaves the others alone and is tried again with the next call.
+     * Serves exactly these frontends from now on. A port that is already served keeps its socket and connections; only
+     * its backends change. New ports are opened before old ports are closed, unless they conflict. A failed port does
+     * not affect the others and is retried on the next call.
      *
-     * @return the ports that are not served, and why
+     * @return the ports that could not be served, with reasons
      */
     public List<BindFailure> use(List<Frontend> frontends) {
         var failures = new ArrayList<BindFailure>();
@@ -103,25 +103,25 @@ public final class IngressProxy implements AutoCloseable {
         return new BindFailure(port, frontend.service(), reason);
     }
 
-    /** From now on other nodes pass on connections to this one, and only they, at that address. */
+    /** Sets the address at which this node accepts forwarded connections, from other nodes only. */
     public void passOn(Transit transit) {
         shared.transit().set(transit);
     }
 
-    /** The ports that are served now. */
+    /** Returns the ports currently served. */
     public Set<PublishedPort> listening() {
         return Set.copyOf(listeners.keySet());
     }
 
     /**
-     * Finds out whether the port could be served, as {@link Ports#probe}; a port that this proxy serves is no obstacle,
-     * for it is the tables that say who gets it.
+     * Checks whether the port can be bound, like {@link Ports#probe}. A port that this proxy serves counts as free,
+     * because the frontends decide which service gets it.
      */
     public Optional<String> probe(PublishedPort port) {
         return serves(port) ? Optional.empty() : Ports.probe(port);
     }
 
-    /** The other program that has the port, as one line for the user. */
+    /** Returns a user-facing line that names the other program using the port. */
     public Optional<String> holder(PublishedPort port) {
         return serves(port) ? Optional.empty() : Ports.holder(port);
     }
@@ -131,34 +131,34 @@ public final class IngressProxy implements AutoCloseable {
     }
 
     /**
-     * How many TCP connections to the backend are open or being made, over all ports and also after it left the table.
-     * UDP has no connections and is not counted.
+     * Returns the number of open or connecting TCP connections to the backend across all ports, even after it has left
+     * the load balancer. UDP flows are not counted.
      */
     public int openConnections(String backendId) {
         return shared.open().count(backendId);
     }
 
-    /** How many connections and UDP flows there are now, to all backends. */
+    /** Returns the number of connections and UDP flows to all backends. */
     public long openConnections() {
         return shared.open().count();
     }
 
-    /** How many connections wait for a first backend of their service now. */
+    /** Returns the number of connections waiting for their service's first backend. */
     int heldConnections() {
         return shared.held().get();
     }
 
-    /** Bytes that all connections together hold now, read from one side and not yet written to the other. */
+    /** Returns the bytes that all connections have read from one side and not yet written to the other. */
     public long bufferedBytes() {
         return shared.budget().held();
     }
 
-    /** Cuts what is still open to the backend: TCP connections are reset, UDP clients get another backend. */
+    /** Ends all remaining traffic to the backend: TCP connections are reset, and UDP clients get another backend. */
     public void drop(String backendId) {
         shared.open().close(backendId);
     }
 
-    /** Stops serving and cuts all connections. */
+    /** Stops serving and closes all connections. */
     @Override
     public void close() {
         closeAllBut(Set.of());

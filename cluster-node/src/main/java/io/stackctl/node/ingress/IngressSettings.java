@@ -4,17 +4,17 @@ import io.stackctl.node.limits.Limits;
 import java.time.Duration;
 
 /**
- * The waits and numbers of a proxy; tests choose smaller ones.
+ * The proxy's timeouts and limits. Tests use smaller values.
  *
- * @param connectTimeout how long a connect to a backend may take before the next is tried
- * @param hold how long a connection waits for a first backend where its port says nothing
- * @param heldOfPort connections of one port that wait so; further ones are closed
- * @param held connections of all ports that wait so
- * @param connections open connections of all ports; further ones are closed
- * @param connectionsOfPort open connections of one port; further ones wait in the kernel
- * @param bufferedBytes what all connections hold together before each holds only what one small read brought
- * @param flowIdle silence after which a UDP client is forgotten
- * @param flowsOfPort UDP clients of one port that are remembered
+ * @param connectTimeout the connect timeout for one backend, after which the next is tried
+ * @param hold how long a connection waits for a first backend, unless its port overrides it
+ * @param heldOfPort the maximum waiting connections per port; further connections are closed
+ * @param held the maximum waiting connections across all ports
+ * @param connections the maximum open connections across all ports; further connections are closed
+ * @param connectionsOfPort the maximum open connections per port; further connections wait in the kernel's backlog
+ * @param bufferedBytes the total bytes buffered before each connection is limited to one small read
+ * @param flowIdle the idle time after which a UDP flow expires
+ * @param flowsOfPort the maximum UDP clients tracked per port
  */
 public record IngressSettings(
         Duration connectTimeout,
@@ -26,7 +26,7 @@ public record IngressSettings(
         long bufferedBytes,
         Duration flowIdle,
         int flowsOfPort) {
-    /** The limits of {@link Limits}. */
+    /** Returns settings with the limits in {@link IngressLimits}. */
     public static IngressSettings standard() {
         return new IngressSettings(
                 IngressLimits.CONNECT_TIMEOUT,

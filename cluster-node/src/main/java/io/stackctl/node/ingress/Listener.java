@@ -8,11 +8,11 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollChannelOption;
 
-/** An open published port. Its owner calls it from one thread at a time, never from an event loop. */
+/** An open published port. Call it from one thread at a time, and never from an event loop. */
 record Listener(Channel socket, Acceptor acceptor) {
     private static final int BACKLOG = 1024;
 
-    /** What came of an attempt to listen. */
+    /** The result of an attempt to listen. */
     sealed interface Opening {
         record Opened(Listener listener) implements Opening {}
 
@@ -35,7 +35,7 @@ record Listener(Channel socket, Acceptor acceptor) {
                         .group(shared.loops().group())
                         .channelFactory(() -> shared.loops().newServerSocket(port.address()))
                         .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                        // Connections that ended lately do not block the port; a listening socket still does.
+                        // Recently closed connections do not block the port, but a listening socket still does.
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .handler(acceptor.counter())
                         .childOption(ChannelOption.ALLOCATOR, shared.loops().allocator())
@@ -74,7 +74,7 @@ record Listener(Channel socket, Acceptor acceptor) {
         return socket.isOpen();
     }
 
-    /** Stops listening, and returns when the port is free. TCP connections that are open go on. */
+    /** Stops listening and returns when the port is free. Open TCP connections continue. */
     void close() {
         socket.close().awaitUninterruptibly();
         acceptor.closed();

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What is open to each backend, by the backend's id, so that a drain can count it and a stop can close it. Outlives the
- * tables: a connection stays in it after its backend left the load balancer. Safe for all threads.
+ * Tracks open connections by backend ID, so that a drain can count them and a stop can close them. A connection stays
+ * tracked after its backend leaves the load balancer. Thread-safe.
  */
 final class OpenConnections {
     private final Map<String, Set<Entry>> byBackend = new ConcurrentHashMap<>();
@@ -23,7 +23,7 @@ final class OpenConnections {
             this.close = close;
         }
 
-        /** Takes it out; again does nothing. */
+        /** Removes this entry. Idempotent. */
         void end() {
             byBackend.computeIfPresent(backend, (_, entries) -> {
                 entries.remove(this);
@@ -32,12 +32,12 @@ final class OpenConnections {
         }
     }
 
-    /** A TCP connection: a drain waits for its end. */
+    /** Adds a TCP connection. A drain waits for it to end. */
     Entry connection(String backend, Runnable close) {
         return add(new Entry(backend, true, close));
     }
 
-    /** A UDP flow: it has no end that could be waited for, only a silence. */
+    /** Adds a UDP flow. A drain does not wait for it, because a flow has no end and only goes idle. */
     Entry flow(String backend, Runnable close) {
         return add(new Entry(backend, false, close));
     }
@@ -57,7 +57,7 @@ final class OpenConnections {
                 .count();
     }
 
-    /** To all backends, UDP flows as well. */
+    /** Counts connections to all backends, including UDP flows. */
     long count() {
         return byBackend.values().stream().mapToLong(Set::size).sum();
     }

@@ -10,22 +10,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The process that has a port of this host. It is read from {@code /proc} (proc_pid_net(5)): the port's sockets by their
- * inodes, then the process that has one of them open. Another user's processes are only seen by root.
+ * Finds the process that uses a port on this host. It reads {@code /proc} (proc_pid_net(5)) for the inodes of the
+ * port's sockets, then for a process that has one of them open. Only root can see other users' processes.
  */
 final class PortHolder {
     private static final Path PROC = Path.of("/proc");
     private static final int LOCAL_ADDRESS = 1;
     private static final int STATE = 3;
     private static final int INODE = 9;
-    /** Of TCP; a socket of UDP that only receives says 07. */
+    /** The TCP listen state. An unconnected UDP socket has state 07. */
     private static final String LISTENING = "0A";
 
     private static final String UNCONNECTED = "07";
 
     private PortHolder() {}
 
-    /** Such as {@code nginx (pid 812)}; empty when it cannot be found out. */
+    /** Returns text such as {@code nginx (pid 812)}, or empty if the process cannot be determined. */
     static Optional<String> of(PublishedPort port) {
         try {
             var sockets = sockets(port);
@@ -67,7 +67,7 @@ final class PortHolder {
         return Optional.empty();
     }
 
-    /** A process may end, or close a file, while it is looked at. */
+    /** A process may exit or close a file during the scan. */
     private static boolean hasOpen(Path process, Set<String> sockets) {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(process.resolve("fd"))) {
             for (var file : files) {

@@ -5,21 +5,21 @@ import java.net.DatagramSocket;
 import java.net.ServerSocket;
 import java.util.Optional;
 
-/** Finds out whether a port could be published, before anything depends on it. */
+/** Checks whether a port can be published before anything depends on it. */
 public final class Ports {
     private Ports() {}
 
     /**
-     * Tries to listen on the port and lets go of it at once. A port that our own proxy serves is in use as well:
-     * {@link IngressProxy#probe} knows those.
+     * Binds the port and releases it immediately. A port that our own proxy serves also counts as in use; {@link
+     * IngressProxy#probe} accounts for that.
      *
-     * @return why the port cannot be had now, as one line for the user; empty if it is free
+     * @return a user-facing line explaining why the port cannot be bound; empty if it is free
      */
     public static Optional<String> probe(PublishedPort port) {
         return failure(port).map(cause -> BindReason.of(port, cause));
     }
 
-    /** The same, only where somebody has the port: an address that this machine lacks is nobody's. */
+    /** Like {@link #probe}, but reports only a port that is in use, not an address that this host lacks. */
     static Optional<String> holder(PublishedPort port) {
         return failure(port).filter(BindReason::isInUse).map(cause -> BindReason.of(port, cause));
     }
@@ -33,7 +33,7 @@ public final class Ports {
 
     private static Optional<IOException> probeTcp(PublishedPort port) {
         try (var socket = new ServerSocket()) {
-            // Connections that ended lately must not make a port look taken; the proxy binds in the same way.
+            // Recently closed connections must not make the port look busy. The proxy binds the same way.
             socket.setReuseAddress(true);
             socket.bind(port.socketAddress(), 1);
             return Optional.empty();

@@ -2,12 +2,12 @@ package io.stackctl.node.ingress;
 
 import java.util.Locale;
 
-/** What is spoken on a published port. */
+/** The transport protocol of a published port. */
 public enum Protocol {
     TCP,
     UDP;
 
-    /** As compose files write it. */
+    /** Returns the name as written in compose files. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -6,11 +6,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
-/** The header of the PROXY protocol, version 2, for one TCP connection: whose it is, and which address it asked. */
+/**
+ * The PROXY protocol version 2 header for one TCP connection: the client's address and the address that it connected
+ * to.
+ */
 final class ProxyHeader {
     private static final byte[] SIGNATURE = {0x0D, 0x0A, 0x0D, 0x0A, 0x00, 0x0D, 0x0A, 0x51, 0x55, 0x49, 0x54, 0x0A};
 
-    /** Version 2, and a connection that was made for somebody else. */
+    /** Version 2, with the PROXY command. */
     private static final int VERSION_AND_COMMAND = 0x21;
 
     private static final int TCP_BY_IPV4 = 0x11;
@@ -20,7 +23,7 @@ final class ProxyHeader {
 
     private ProxyHeader() {}
 
-    /** Both are ends of one socket, so they are of one family. */
+    /** The addresses are the two ends of one socket, so they have the same family. */
     static ByteBuf of(InetSocketAddress client, InetSocketAddress asked) {
         byte[] source = bytes(client.getAddress());
         byte[] destination = bytes(asked.getAddress());
@@ -35,12 +38,12 @@ final class ProxyHeader {
                 .writeShort(asked.getPort());
     }
 
-    /** A socket for both families has IPv4 addresses in the form of IPv6: these become what they are. */
+    /** Converts the IPv4-mapped addresses of a dual-stack socket to plain IPv4. */
     private static byte[] bytes(InetAddress address) {
         try {
             return InetAddress.getByAddress(address.getAddress()).getAddress();
         } catch (UnknownHostException impossible) {
-            throw new IllegalStateException("an address has 4 or 16 bytes", impossible);
+            throw new IllegalStateException("an IP address must have 4 or 16 bytes", impossible);
         }
     }
 }

@@ -5,9 +5,9 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /**
- * Where the outside reaches a service on this node.
+ * The address and port at which external clients reach a service on this node.
  *
- * @param address the only address to listen on; none for all of the host's addresses (for TCP with IPv6, where the
+ * @param address the only address to listen on; empty for all of the host's addresses (for TCP including IPv6, if the
  *     host has it)
  * @param port 1 to 65535
  * @param protocol TCP and UDP ports are independent of each other
@@ -24,7 +24,9 @@ public record PublishedPort(Optional<InetAddress> address, int port, Protocol pr
                 .orElseGet(() -> new InetSocketAddress(port));
     }
 
-    /** Whether the kernel refuses to have both: same port, and one of them is on all addresses or both on the same. */
+    /**
+     * Whether the two cannot both be bound: they have the same port, and either the same address or a wildcard address.
+     */
     boolean overlaps(PublishedPort other) {
         return port == other.port
                 && protocol == other.protocol
@@ -35,12 +37,12 @@ public record PublishedPort(Optional<InetAddress> address, int port, Protocol pr
         return address.map(InetAddress::isAnyLocalAddress).orElse(true);
     }
 
-    /** The address as text; {@code 0.0.0.0} for all. */
+    /** Returns the address as text, or {@code 0.0.0.0} for all addresses. */
     String host() {
         return address.map(InetAddress::getHostAddress).orElse("0.0.0.0");
     }
 
-    /** Such as {@code 8000/tcp} or {@code 127.0.0.1:80/tcp}. */
+    /** Returns text such as {@code 8000/tcp} or {@code 127.0.0.1:80/tcp}. */
     @Override
     public String toString() {
         return address.map(specific -> specific.getHostAddress() + ":").orElse("") + port + "/" + protocol;

@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * One of the two sockets of a relayed connection. What it reads goes to its peer: bytes, the end of the input
- * (half-close), and a reset, so that each side sees what it would see without us. It is not read from while its peer has
- * too much left to write. Both ends live on one event loop.
+ * One of the two sockets of a relayed connection. It forwards data, half-close and reset to its peer, so that each side
+ * sees what it would see on a direct connection. Reading pauses while the peer has too much left to write. Both ends
+ * run on the same event loop.
  */
 public final class RelayEnd extends ChannelInboundHandlerAdapter {
     private final DuplexChannel channel;
     private final BufferBudget budget;
 
-    /** Read before there was a peer: at the end of the input netty reads all there is, also when told not to. */
+    /** Data read before there was a peer. At end of input, Netty reads everything even while reading is paused. */
     private final Queue<ByteBuf> early = new ArrayDeque<>();
 
     private Optional<RelayEnd> peer = Optional.empty();
@@ -38,7 +38,7 @@ public final class RelayEnd extends ChannelInboundHandlerAdapter {
         this.budget = budget;
     }
 
-    /** From now on what one of the two reads goes to the other. */
+    /** Starts relaying between the two ends. */
     public static void join(RelayEnd one, RelayEnd other) {
         one.peer = Optional.of(other);
         other.peer = Optional.of(one);
@@ -62,12 +62,12 @@ public final class RelayEnd extends ChannelInboundHandlerAdapter {
         return channel;
     }
 
-    /** Whether the other side of the socket has said all that it will ever say; from any thread. */
+    /** Whether the remote side has closed its output. May be called from any thread. */
     boolean inputEnded() {
         return inputEnded;
     }
 
-    /** Ends the connection in a way that the other side of the socket notices as a failure, not as a regular end. */
+    /** Closes with a reset, so that the remote side sees a failure instead of a normal close. */
     void reset() {
         if (channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
@@ -121,7 +121,7 @@ public final class RelayEnd extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Everything that the source will ever send is on its way here: after it, the end. */
+    /** Half-closes this socket once all of the source's data has been written. */
     private void endOutput(RelayEnd source) {
         ChannelFuture last = channel.writeAndFlush(Unpooled.EMPTY_BUFFER);
         last.addListener(_ -> channel.shutdownOutput().addListener(_ -> {

@@ -17,11 +17,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The sockets from which a UDP port on all addresses replies. From a socket bound to all addresses the kernel sends
- * with the address that its routes prefer, and a client that asked another one drops the reply. So each of our addresses
- * gets a socket of its own when it is first asked; the kernel then delivers what comes for that address there as well.
+ * The reply sockets of a UDP port bound to all addresses. On a wildcard socket the kernel picks the source address by
+ * route, and a client that contacted a different address drops the reply. So each local address gets its own socket on
+ * first use, and the kernel then delivers that address's datagrams there too.
  *
- * <p>Only epoll tells which address was asked, and only for IPv4; elsewhere replies come from the preferred address.
+ * <p>Only epoll reports the destination address, and only for IPv4. Otherwise replies come from the address that the
+ * kernel picks.
  */
 final class ReplySockets {
     private final EventLoops loops;
@@ -38,7 +39,10 @@ final class ReplySockets {
         this.handlers = handlers;
     }
 
-    /** The socket for replies to who asked this address by way of that socket; not active if it could not be bound. */
+    /**
+     * Returns the socket for replying to a datagram that arrived on {@code socket} for this address. It is inactive if
+     * it could not be bound.
+     */
     Channel of(Channel socket, InetAddress asked) {
         boolean isOnAll =
                 ((InetSocketAddress) socket.localAddress()).getAddress().isAnyLocalAddress();
@@ -49,8 +53,8 @@ final class ReplySockets {
     }
 
     private Channel open(Channel onAll, InetAddress asked) {
-        // Both sockets must share for the bind. At no other time: what shares can be bound beside by any program, and
-        // a port that another program has would not be found taken.
+        // Both sockets need SO_REUSEADDR, but only during the bind. Otherwise any program could bind the port too, and
+        // a conflict with another program would go undetected.
         binding++;
         onAll.config().setOption(ChannelOption.SO_REUSEADDR, true);
         ChannelFuture bound = new Bootstrap()
@@ -76,7 +80,7 @@ final class ReplySockets {
         }
     }
 
-    /** Broadcasts arrive here too, and nothing can be sent from their address. */
+    /** Broadcasts also arrive here, and a broadcast address cannot be a source address. */
     private static boolean isOurs(InetAddress address) {
         try {
             return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;

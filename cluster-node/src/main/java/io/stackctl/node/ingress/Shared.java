@@ -4,7 +4,7 @@ import io.stackctl.node.net.EventLoops;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** What all published ports of one proxy have in common. */
+/** State shared by all published ports of one proxy. */
 record Shared(
         EventLoops loops,
         IngressSettings settings,

@@ -3,7 +3,7 @@ package io.stackctl.node.ingress;
 import java.net.InetAddress;
 import java.util.Optional;
 
-/** The backends of a published port: those for whoever asks the node, and those for what other nodes pass on. */
+/** The two backend lists of a published port: one for clients, and one for connections that other nodes forward. */
 final class Tables {
     private final Shared shared;
     private final Backends all;
@@ -20,7 +20,7 @@ final class Tables {
         own.use(frontend.own());
     }
 
-    /** Empty for a stranger who asks where only nodes may. */
+    /** Returns empty if a client that is not a node connects to the transit address. */
     Optional<Backends> of(InetAddress asked, InetAddress client) {
         var transit = shared.transit().get();
         if (!transit.isAsked(asked)) {

@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Accepts the connections of a published port and gives each to a {@link TcpConnection} of its own. */
+/** Accepts connections on a published port and creates a {@link TcpConnection} for each. */
 @Sharable
 final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acceptor {
-    /** Seconds of silence after which the kernel asks whether a peer is still there, between questions, and how often. */
+    /** TCP keepalive: idle time and probe interval in seconds, and the number of probes. */
     private static final int KEEP_ALIVE_IDLE = 120;
 
     private static final int KEEP_ALIVE_INTERVAL = 30;
@@ -56,7 +56,10 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         }
     }
 
-    /** Goes into the pipeline of the listening socket, where it sees each connection before the next is accepted. */
+    /**
+     * Returns a handler for the listening socket's pipeline, where it counts each connection before the next is
+     * accepted.
+     */
     ChannelHandler counter() {
         return new Counter();
     }
@@ -80,7 +83,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         }
     }
 
-    /** The kernel's own two hours would keep a vanished client's two sockets that long. */
+    /** With the kernel's default, a vanished client would hold two sockets for two hours. */
     void setKeepAlive(SocketChannel channel) {
         if (shared.loops().isEpoll()) {
             channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEP_ALIVE_IDLE);
@@ -89,7 +92,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         }
     }
 
-    /** What a backend is told before anything that the client says. A node that passes a connection on has told it already. */
+    /** Returns the header to send to a backend before any client data. A forwarding node has already sent it. */
     Optional<ByteBuf> header(SocketChannel client) {
         return proxyProtocol
                         && !shared.transit().get().isAsked(client.localAddress().getAddress())
@@ -102,7 +105,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         return hold.orElse(shared.settings().hold());
     }
 
-    /** Keeps a connection until there are backends; false if too many wait, or nobody will ever come. */
+    /** Holds a connection until there are backends. Returns false if too many are waiting or the port is closed. */
     boolean hold(TcpConnection connection) {
         if (held.size() >= shared.settings().heldOfPort()
                 || shared.held().get() >= shared.settings().held()) {
@@ -117,15 +120,15 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         }
         held.add(connection);
         if (closed || !connection.backends().isEmpty()) {
-            // The table changed after the connection looked at it: nobody else would wake it.
+            // The backends changed after the connection checked them, so nothing else would wake it.
             connection.wake();
         }
         return true;
     }
 
     /**
-     * Who will say no more has hung up, as a rule, and a check of the port does so each second. Some still listen: they stay for as long as
-     * there is room.
+     * Evicts a half-closed connection. Such a client has usually gone, like a port check that connects every second.
+     * Some still await a response, so they are kept while there is room.
      */
     private void makeRoom() {
         held.stream().filter(TcpConnection::hasSaidAll).findAny().ifPresent(silent -> {

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One client's way to a backend: each is tried at most once, in turn, until one takes the connection; while there is
- * none at all the client is held. All of it happens on the client's event loop, but for {@link #wake}.
+ * Connects one client to a backend. Tries each backend at most once until one accepts, and holds the client while there
+ * is no backend at all. Everything except {@link #wake} runs on the client's event loop.
  */
 final class TcpConnection {
     private final Shared shared;
@@ -35,14 +35,14 @@ final class TcpConnection {
         return backends;
     }
 
-    /** From any thread. */
+    /** Whether the client has closed its output. May be called from any thread. */
     boolean hasSaidAll() {
         return client.inputEnded();
     }
 
     void start() {
         client.channel().closeFuture().addListener(_ -> stopHolding());
-        // Not at once: the client's channel is still being set up by whoever calls this.
+        // Deferred, because the caller is still setting up the client's channel.
         client.channel().eventLoop().execute(this::tryNext);
     }
 
@@ -63,7 +63,8 @@ final class TcpConnection {
     private void tryBackend(Backend backend) {
         OpenConnections.Entry entry = shared.open().connection(backend.id(), this::drop);
         if (!backends.contains(backend)) {
-            // It left the table before it was counted: a drain may have found nothing open and let it go.
+            // The backend was removed before this connection was counted, so a drain may have seen no connections and
+            // finished.
             entry.end();
             tryNext();
             return;
@@ -76,7 +77,7 @@ final class TcpConnection {
         connected.addListener(_ -> {
             if (!connected.isSuccess()) {
                 entry.end();
-                // Where no socket could be made at all, netty tells so from a thread of its own.
+                // If the socket could not be created at all, Netty reports the failure on another thread.
                 client.channel().eventLoop().execute(() -> {
                     tried.addAll(backends.at(backend.address()));
                     tryNext();
@@ -118,7 +119,7 @@ final class TcpConnection {
                 .connect(backend.address());
     }
 
-    /** The client is gone; a connection that stands is its relay's to end. */
+    /** Cancels a pending connect after the client has gone. The relay closes an established connection. */
     private static void giveUp(Channel connecting) {
         if (connecting.isRegistered() && !connecting.isActive()) {
             var _ = connecting.close();
@@ -135,7 +136,7 @@ final class TcpConnection {
         }
     }
 
-    /** Looks for a backend again; from any thread. */
+    /** Looks for a backend again. May be called from any thread. */
     void wake() {
         client.channel().eventLoop().execute(() -> {
             acceptor.release(this);
@@ -152,7 +153,7 @@ final class TcpConnection {
         holdEnds.ifPresent(timer -> timer.cancel(false));
     }
 
-    /** Ends the connection, established or not; from any thread. */
+    /** Ends the connection, established or not. May be called from any thread. */
     void drop() {
         client.channel().eventLoop().execute(client::reset);
     }

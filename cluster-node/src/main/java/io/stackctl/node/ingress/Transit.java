@@ -5,11 +5,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The way by which nodes pass on connections to each other.
+ * The transit network, over which nodes forward connections to each other.
  *
- * @param own this node's address on it; empty when nothing is passed on
- * @param nodes the addresses of those that may pass something on: a connection from elsewhere is nobody's business there
- * @param guarded whether the node's firewall keeps everybody else out; then a connection may come with its client's own address
+ * @param own this node's transit address; empty if nothing is forwarded
+ * @param nodes the addresses that may forward connections; other sources are rejected
+ * @param guarded whether the node's firewall keeps out all other sources, so that a connection may carry its client's
+ *     own address
  */
 public record Transit(Optional<InetAddress> own, Set<InetAddress> nodes, boolean guarded) {
     public static final Transit NONE = new Transit(Optional.empty(), Set.of(), false);

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One client's datagrams to one backend and back. Its socket is connected, so that the kernel gives us only what the
- * backend sends, and says when nobody listens there any more: the flow ends then, and the client's next datagram goes
- * to another backend.
+ * Relays datagrams between one client and one backend. The socket is connected, so the kernel delivers only the
+ * backend's datagrams and reports when the backend stops listening. The flow then ends, and the client's next datagram
+ * goes to another backend.
  */
 final class UdpFlow {
     private final Backend backend;
@@ -26,7 +26,7 @@ final class UdpFlow {
     private Runnable onEnd = () -> {};
     private long lastHeard = System.nanoTime();
 
-    /** Connects, which takes no packet. The reply's buffer is its receiver's to release. */
+    /** Connects the socket, which sends no packet. The receiver of a reply must release its buffer. */
     UdpFlow(Shared shared, Backend backend, EventLoop loop, Consumer<ByteBuf> reply) {
         this.backend = backend;
         this.loop = loop;
@@ -42,7 +42,7 @@ final class UdpFlow {
                 .connect(backend.address());
     }
 
-    /** What to do when it has ended; called on the event loop. */
+    /** Sets the action to run on the event loop when the flow ends. */
     void onEnd(Runnable action) {
         onEnd = action;
     }
@@ -55,7 +55,7 @@ final class UdpFlow {
         return System.nanoTime() - lastHeard >= nanos;
     }
 
-    /** Passes a datagram of the client on; lost if the socket can't take it, as anywhere else on its way. */
+    /** Forwards a client's datagram, or drops it if the socket is full, as any other hop would. */
     void send(ByteBuf content) {
         lastHeard = System.nanoTime();
         if (connected.isSuccess()) {

@@ -18,12 +18,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A published UDP port: remembers which backend each client talks to, and gives the replies back. A client stays with
- * its backend while that is in the table and one of the two says something now and then. All state but the backends
- * lives on one event loop.
+ * A published UDP port. Tracks each client's backend and relays the replies. A client keeps its backend while that
+ * backend is in the load balancer and the flow is not idle. All state except the backends is confined to one event
+ * loop.
  */
 final class UdpFlows implements Acceptor {
-    /** A datagram that does not fit its buffer is cut by the kernel, so each gets the most there can be. */
+    /** The kernel truncates a datagram that does not fit its buffer, so every buffer has the maximum size. */
     static final FixedRecvByteBufAllocator WHOLE_DATAGRAMS = new FixedRecvByteBufAllocator(0xFFFF);
 
     private final Shared shared;
@@ -32,10 +32,10 @@ final class UdpFlows implements Acceptor {
     private final ReplySockets replySockets;
     private final ScheduledFuture<?> sweep;
 
-    /** The longest silent first. */
+    /** Ordered with the longest idle flow first. */
     private final LinkedHashMap<Conversation, UdpFlow> flows = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** A client as it asks one of our addresses: the reply must come from there. */
+    /** A client and the local address that it sends to, from which replies must come. */
     private record Conversation(InetSocketAddress client, InetAddress asked) {}
 
     UdpFlows(Shared shared, Tables tables, PublishedPort port, EventLoop loop) {
@@ -47,7 +47,7 @@ final class UdpFlows implements Acceptor {
         this.sweep = loop.scheduleWithFixedDelay(this::endSilent, period, period, TimeUnit.NANOSECONDS);
     }
 
-    /** What reads the datagrams of a socket of this port. */
+    /** Returns a handler that reads datagrams from one of this port's sockets. */
     ChannelHandler datagrams() {
         return new Datagrams();
     }
@@ -67,7 +67,7 @@ final class UdpFlows implements Acceptor {
         if (known != null) {
             known.close();
         }
-        // Without a backend a datagram is lost, as on its way to a host that is still starting: the client asks again.
+        // Without a backend the datagram is dropped, as if the host were still starting, and the client retries.
         backends.next(Set.of())
                 .ifPresent(backend -> open(socket, conversation, backend).send(packet.content()));
     }
@@ -115,7 +115,7 @@ final class UdpFlows implements Acceptor {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            // One client that is gone (ICMP) must not cost the others their port.
+            // An ICMP error from a client that went away must not close the port for other clients.
             if (!(cause instanceof IOException)) {
                 context.fireExceptionCaught(cause);
             }

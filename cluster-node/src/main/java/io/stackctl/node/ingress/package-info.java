@@ -1,6 +1,6 @@
 /**
- * Published ports of one node: a TCP and UDP proxy from a port of the host to the tasks that serve it. Entry point:
- * {@link io.stackctl.node.ingress.IngressProxy}.
+ * A node's published ports: a TCP and UDP proxy from a host port to the tasks that serve it. Entry point: {@link
+ * io.stackctl.node.ingress.IngressProxy}.
  */
 @NullMarked
 package io.stackctl.node.ingress;

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads and buffers behind every socket of the daemon, and the kinds of socket that run on them: the kernel's
- * epoll where netty's native part loads, the JDK's selectors elsewhere. One instance serves the whole process.
+ * The threads, buffers and socket types behind every socket in the daemon. Uses epoll if Netty's native library loads,
+ * and the JDK's selectors otherwise. One instance serves the whole process.
  */
 public final class EventLoops implements AutoCloseable {
     private final boolean epoll;
@@ -39,16 +39,16 @@ public final class EventLoops implements AutoCloseable {
         this.epoll = epoll;
         IoHandlerFactory io = epoll ? LastingEpoll.newFactory() : NioIoHandler.newFactory();
         this.group = new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("event-loop", true), io);
-        // One arena of each kind with 64 KiB chunks: netty's defaults take megabytes per thread before the first byte.
+        // One arena of each kind with 64 KiB chunks, because Netty's defaults allocate megabytes per thread up front.
         this.allocator = new PooledByteBufAllocator(true, 1, 1, 8192, 3, 256, 64, false);
     }
 
-    /** Loops on the best transport of this machine. */
+    /** Starts event loops on the best transport available on this host. */
     public static EventLoops start(int threads) {
         return new EventLoops(threads, Epoll.isAvailable());
     }
 
-    /** Loops on the JDK's selectors, which every machine has. */
+    /** Starts event loops on the JDK's selectors, which are available everywhere. */
     public static EventLoops startPortable(int threads) {
         return new EventLoops(threads, false);
     }
@@ -61,22 +61,25 @@ public final class EventLoops implements AutoCloseable {
         return allocator;
     }
 
-    /** Whether the sockets are epoll's, with the options that only epoll has. */
+    /** Whether the sockets use epoll and so support its extra options. */
     public boolean isEpoll() {
         return epoll;
     }
 
-    /** The class of listening TCP sockets, for builders that make them by themselves. */
+    /** Returns the class of listening TCP sockets, for builders that create their own. */
     public Class<? extends ServerChannel> serverSocketType() {
         return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
     }
 
-    /** The class of TCP connections, for builders that make them by themselves. */
+    /** Returns the class of TCP connections, for builders that create their own. */
     public Class<? extends SocketChannel> socketType() {
         return epoll ? EpollSocketChannel.class : NioSocketChannel.class;
     }
 
-    /** A listening TCP socket that fits the address it will be bound to; of all families the kernel has when none is given. */
+    /**
+     * Creates a listening TCP socket for the address's family, or for all of the kernel's families if no address is
+     * given.
+     */
     public ServerSocketChannel newServerSocket(Optional<InetAddress> address) {
         if (address.isEmpty()) {
             return epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
@@ -87,13 +90,13 @@ public final class EventLoops implements AutoCloseable {
                 : new NioServerSocketChannel(SelectorProvider.provider(), family);
     }
 
-    /** A TCP socket that connects to the address. */
+    /** Creates a TCP socket for connecting to the address. */
     public SocketChannel newSocket(InetAddress address) {
         SocketProtocolFamily family = family(address);
         return epoll ? new EpollSocketChannel(family) : new NioSocketChannel(SelectorProvider.provider(), family);
     }
 
-    /** A UDP socket that fits the address it is bound or connected to; of all families when none is given. */
+    /** Creates a UDP socket for the address's family, or for all families if no address is given. */
     public DatagramChannel newDatagram(Optional<InetAddress> address) {
         if (address.isEmpty()) {
             return epoll ? new EpollDatagramChannel() : new NioDatagramChannel();
@@ -106,7 +109,7 @@ public final class EventLoops implements AutoCloseable {
         return address instanceof Inet4Address ? SocketProtocolFamily.INET : SocketProtocolFamily.INET6;
     }
 
-    /** Whether each of the threads gets to a new piece of work within the time. */
+    /** Whether every event loop runs a new task within the time limit. */
     public boolean getOn(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         for (var loop : group) {
@@ -117,7 +120,7 @@ public final class EventLoops implements AutoCloseable {
         return true;
     }
 
-    /** Ends the threads; every socket that is still open is closed with them. */
+    /** Stops the threads and closes all sockets that are still open. */
     @Override
     public void close() {
         group.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();

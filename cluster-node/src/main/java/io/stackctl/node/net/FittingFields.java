@@ -10,7 +10,10 @@ import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.ControlGrpc;
 
-/** Answers clients in the fields that they know: an older tool refuses a whole answer for one that it does not. */
+/**
+ * Strips response fields that the client does not know, because an older CLI rejects a whole response that has an
+ * unknown field.
+ */
 public final class FittingFields implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
@@ -24,7 +27,7 @@ public final class FittingFields implements ServerInterceptor {
     private static <Q, R> ServerCall<Q, R> cutting(ServerCall<Q, R> call, int known) {
         return new SimpleForwardingServerCall<>(call) {
             @Override
-            @SuppressWarnings("unchecked") // A message without some fields is of the same kind.
+            @SuppressWarnings("unchecked") // Removing fields does not change the message's type.
             public void sendMessage(R answer) {
                 super.sendMessage(
                         answer instanceof Message message ? (R) FieldFormats.without(message, known) : answer);

@@ -11,11 +11,11 @@ import io.stackctl.wire.ProblemTrailer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Keeps the end of every call within what its caller takes. What a program goes by, the code and the kind of the problem, always
- * arrives; of a sentence that is too long its beginning does.
+ * Keeps the final status of every call within the caller's metadata size limit. The code and problem kind, which
+ * programs rely on, always arrive. A description that is too long is truncated.
  */
 public final class FittingStatuses implements ServerInterceptor {
-    /** Bytes that other headers and trailers have. */
+    /** Bytes reserved for other headers and trailers. */
     private static final int OTHERS = 1024;
 
     private static final String CUT = "\n... (shortened)";
@@ -34,7 +34,7 @@ public final class FittingStatuses implements ServerInterceptor {
                 headers);
     }
 
-    /** The details go first: what they say stands in the sentence, too, where people are to read it. */
+    /** Drops the details first, because the description repeats whatever a person needs from them. */
     static Status fitted(Status status, Metadata trailers, int room) {
         var sentence = status.getDescription() == null ? "" : status.getDescription();
         var problem = trailers.get(ProblemTrailer.KEY);
@@ -52,7 +52,7 @@ public final class FittingStatuses implements ServerInterceptor {
         return (bytes + 2) / 3 * 4;
     }
 
-    /** Up to a whole line, where there are some. */
+    /** Truncates at a line break if there is one. */
     private static String cut(String sentence, int room) {
         int left = room - encoded(CUT);
         int end = 0;
@@ -68,7 +68,9 @@ public final class FittingStatuses implements ServerInterceptor {
         return sentence.substring(0, line > 0 ? line : end) + CUT;
     }
 
-    /** Bytes of a text in {@code grpc-message}, where all but printable ASCII takes three for one. */
+    /**
+     * Returns the size of the text in {@code grpc-message}, where every byte other than printable ASCII takes three.
+     */
     private static int encoded(String text) {
         int bytes = 0;
         for (byte each : text.getBytes(StandardCharsets.UTF_8)) {

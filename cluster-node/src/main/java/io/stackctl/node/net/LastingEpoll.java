@@ -11,9 +11,10 @@ import io.netty.channel.epoll.EpollIoOps;
 import io.netty.util.concurrent.ThreadAwareExecutor;
 
 /**
- * Netty's epoll for sockets that are closed on one side. Netty 4.2.13 and later, 4.2.22 included, take a socket that
- * waits for nothing out of the kernel's set and forget that they did: the next write that has to wait fails, and a client
- * that has ended its input never gets the rest of a large answer. Here such a socket stays in the set, for errors only.
+ * Works around a Netty epoll bug with half-closed sockets. Netty 4.2.13 and later, including 4.2.22, remove a socket
+ * with no interest ops from the epoll set without recording that. The next write that has to wait then fails, and a
+ * half-closed client never gets the rest of a large response. This handler keeps such a socket in the set, for errors
+ * only.
  */
 final class LastingEpoll implements IoHandler {
     private final IoHandler epoll;
@@ -56,12 +57,12 @@ final class LastingEpoll implements IoHandler {
                 added = true;
                 return registration.submit(ops);
             }
-            // Edge-triggered: an error wakes the loop once, not for as long as it lasts.
+            // Edge-triggered, so that an error wakes the loop once instead of continuously.
             return added ? registration.submit(EpollIoOps.EPOLLET) : 0;
         }
 
         @Override
-        @SuppressWarnings("TypeParameterUnusedInFormals") // The interface has it.
+        @SuppressWarnings("TypeParameterUnusedInFormals") // The interface dictates this signature.
         public <T> T attachment() {
             return registration.attachment();
         }

@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /*
- * The next line is the earliest of those that the sources show first, once each of them has shown one or has ended. Whoever
- * follows logs cannot wait for a source that is silent: then a line waits for a while only, and one that comes later than
- * that stands behind it.
+ * The next line is the earliest of the sources' first lines, once every source has a line or has ended. A reader that
+ * follows logs cannot wait for an idle source, so a line then waits only for a limited time, and an earlier line that
+ * arrives later appears after it.
  */
-/** The lines of several logs in the order of their times. A source that is far ahead of the reader waits. */
+/** Merges the lines of several logs in timestamp order. A source that is far ahead of the reader blocks. */
 public final class MergedLines implements AutoCloseable {
     private final int capacity;
     private final Optional<Duration> patience;
@@ -33,29 +33,29 @@ public final class MergedLines implements AutoCloseable {
     }
 
     /**
-     * Without sources yet.
+     * Creates a merger with no sources.
      *
-     * @param capacity lines of one source that wait; long ones count as several
-     * @param patience how long a line waits for earlier ones; empty for as long as it takes
+     * @param capacity the maximum buffered lines per source; long lines count as several
+     * @param patience how long a line waits for earlier lines; empty to wait indefinitely
      */
     public MergedLines(int capacity, Optional<Duration> patience) {
         this.capacity = capacity;
         this.patience = patience;
     }
 
-    /** As how many lines it counts: what waits is bounded in lines and in bytes. */
+    /** Returns how many lines this line counts as, so that the buffer is bounded in bytes as well as lines. */
     public static int weight(LogLine line) {
         return 1 + line.getText().size() / LogLimits.LINE_BYTES_AT_LEAST;
     }
 
-    /** A further source; what was read before is not held back for it. */
+    /** Adds a source. Lines already read are not held back for it. */
     public synchronized int open() {
         opened++;
         sources.put(opened, new Source());
         return opened;
     }
 
-    /** A source's next line; waits until there is room. Lines of a source that ended are dropped. */
+    /** Adds a source's next line, blocking until there is room. Lines from a source that has ended are dropped. */
     public synchronized void put(int source, LogLine line) throws InterruptedException {
         var own = sources.get(source);
         while (own != null && !closed && own.weight >= capacity) {
@@ -69,7 +69,7 @@ public final class MergedLines implements AutoCloseable {
         }
     }
 
-    /** No more of that source. */
+    /** Marks the source as ended. */
     public synchronized void end(int source) {
         var own = sources.get(source);
         if (own != null) {
@@ -79,17 +79,17 @@ public final class MergedLines implements AutoCloseable {
         }
     }
 
-    /** Whether the source may still bring lines, or has some that were not read. */
+    /** Whether the source may still produce lines or has unread lines. */
     public synchronized boolean isOpen(int source) {
         return sources.containsKey(source);
     }
 
-    /** Every source has ended, and every line was read. */
+    /** Whether every source has ended and every line has been read. */
     public synchronized boolean over() {
         return sources.isEmpty();
     }
 
-    /** The next line; empty when none is due within the time, or all is over. */
+    /** Returns the next line, or empty if none is due within the limit or all sources are exhausted. */
     public synchronized Optional<LogLine> next(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
@@ -106,7 +106,7 @@ public final class MergedLines implements AutoCloseable {
         }
     }
 
-    /** How long until the earliest line may be read, in nanoseconds; empty while that depends on a source. */
+    /** Returns the nanoseconds until the earliest line may be read, or empty while that depends on a source. */
     private Optional<Long> untilDue(long now) {
         if (!sources.isEmpty() && sources.values().stream().noneMatch(source -> source.lines.isEmpty())) {
             return Optional.of(0L);
@@ -140,7 +140,7 @@ public final class MergedLines implements AutoCloseable {
         }
     }
 
-    /** Nobody reads any more: no source waits. */
+    /** Discards all lines and unblocks all sources. */
     @Override
     public synchronized void close() {
         closed = true;

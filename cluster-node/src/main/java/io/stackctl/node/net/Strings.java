@@ -1,10 +1,10 @@
 package io.stackctl.node.net;
 
-/** Bounds on texts of others. */
+/** Limits the length of text from external sources. */
 public final class Strings {
     private Strings() {}
 
-    /** The text's beginning, when it is longer than may be kept; never half of a character. */
+    /** Truncates the text if it is too long, without splitting a surrogate pair. */
     public static String atMost(String text, int length) {
         if (text.length() <= length) {
             return text;

@@ -1,4 +1,4 @@
-/** Tools for sockets and calls that several parts of the daemon share. */
+/** Socket and RPC support shared by several parts of the daemon. */
 @NullMarked
 package io.stackctl.node.net;
 

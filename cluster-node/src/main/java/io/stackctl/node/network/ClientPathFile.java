@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * By what this node leads clients to published ports. It is decided once, by whether the machine filters what comes in, and from then on
- * by its operator alone: else an upgrade would open ports that a firewall closes, and switching that on would close all of them.
+ * Persists how this node routes clients to published ports. The mode is chosen once, based on whether the host filters
+ * incoming traffic, and only the operator changes it afterwards. Otherwise an upgrade could open ports that a firewall
+ * blocks, and enabling a firewall could close all of them.
  */
 public final class ClientPathFile {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPathFile.class);
@@ -25,7 +26,7 @@ public final class ClientPathFile {
         this.file = file;
     }
 
-    /** What is on the disk, or is from now on. */
+    /** Returns the stored mode, choosing and storing one if there is none yet. */
     public synchronized ClientPath get() throws IOException {
         if (known.isEmpty()) {
             known = Files.exists(file) ? ClientPath.parse(Files.readString(file).strip()) : Optional.empty();
@@ -34,10 +35,10 @@ public final class ClientPathFile {
             var filter = IncomingFilter.find().ipv4();
             var path = filter.isPresent() ? ClientPath.PROXY : ClientPath.NFTABLES;
             LOG.info(
-                    "clients are led to published ports by {} ({}); swarm update --published-ports changes that",
+                    "routing published ports with {} ({}); change this with swarm update --published-ports",
                     path.text(),
-                    filter.map(where -> "this machine filters what comes in: " + where)
-                            .orElse("this machine filters nothing that comes in"));
+                    filter.map(where -> "this host filters incoming traffic: " + where)
+                            .orElse("this host does not filter incoming traffic"));
             set(path);
         }
         return known.orElseThrow();

@@ -16,20 +16,20 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * The addresses from which no answer comes any more, since a task has ended or a machine is gone. Who is connected there would wait for
- * as long as its own patience lasts.
+ * Finds the addresses that no longer respond because a task has ended or a host is down. Clients connected to them
+ * would otherwise hang until their own timeouts expire.
  */
 final class GoneAddresses {
     private GoneAddresses() {}
 
-    /** Those of tasks that have ended. */
+    /** Returns the addresses of tasks that have ended. */
     static SortedSet<Ipv4Address> between(NodePicture before, NodePicture after) {
         var gone = new TreeSet<Ipv4Address>();
         forEach(before, after, (_, address) -> gone.add(address));
         return Immutable.sorted(gone);
     }
 
-    /** The same for those of IPv6. */
+    /** Returns the IPv6 addresses of tasks that have ended. */
     static SortedSet<Ipv6Address> ipv6Between(NodePicture before, NodePicture after) {
         var gone = new TreeSet<Ipv6Address>();
         forEach(
@@ -41,7 +41,7 @@ final class GoneAddresses {
         return Immutable.sorted(gone);
     }
 
-    /** Whether a task has got that address since. One of IPv6 ends with the task's other one. */
+    /** Whether the address has been reassigned to another task. A task's IPv6 address ends with its IPv4 address. */
     static boolean isGivenAnew(NodePicture before, NodePicture after, InetAddress address) {
         var bytes = address.getAddress();
         var ipv4 = new Ipv4Address(ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES));
@@ -58,7 +58,7 @@ final class GoneAddresses {
                 known.forEachChange(
                         after.endpoints().getOrDefault(network, Table.empty()),
                         (address, _) -> {
-                            // It is another task's by now.
+                            // The address now belongs to another task.
                             if (known.contains(address)) {
                                 gone.accept(network, address);
                             }
@@ -68,7 +68,7 @@ final class GoneAddresses {
         });
     }
 
-    /** Those of IPv6 that tasks on these machines have. */
+    /** Returns the IPv6 addresses of the tasks on these nodes. */
     static SortedSet<Ipv6Address> ipv6Behind(NodePicture picture, Collection<Ipv4Address> machines) {
         var ways = picture.transit().orElseThrow().nodes();
         var gone = new TreeSet<Ipv6Address>();
@@ -84,7 +84,7 @@ final class GoneAddresses {
         return Immutable.sorted(gone);
     }
 
-    /** Those of machines, by their addresses between nodes, and of the tasks that they have. */
+    /** Returns the given transit addresses of nodes, together with the addresses of the tasks on those nodes. */
     static SortedSet<Ipv4Address> behind(NodePicture picture, Collection<Ipv4Address> machines) {
         var gone = new TreeSet<>(machines);
         var nodes = picture.transit().orElseThrow().nodes();

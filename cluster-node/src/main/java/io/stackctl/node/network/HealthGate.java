@@ -18,14 +18,14 @@ final class HealthGate {
     private final HostIndex.OfNetwork hosts;
     private final Optional<TaskAssignment> client;
 
-    /** {@code network}: its name. {@code client}: empty for a container that is not a task. */
+    /** {@code network} is the network's name. {@code client} is empty for a container that is not a task. */
     HealthGate(Optional<String> network, HostIndex.OfNetwork hosts, Optional<TaskAssignment> client) {
         this.network = network;
         this.hosts = hosts;
         this.client = client;
     }
 
-    /** The answer for a name of a service, which has the addresses {@code listed} in the zone. */
+    /** Returns the addresses for a service name, given the addresses {@code listed} for it in the zone. */
     List<Ipv4Address> service(String name, List<Ipv4Address> listed) {
         var addresses = new TreeSet<>(listed);
         // Virtual IPs are not hosts, and older managers send none.
@@ -61,7 +61,7 @@ final class HealthGate {
     }
 
     /**
-     * The answer for a container name, short ID or hostname; empty if no container has it.
+     * Returns the addresses for a container name, short ID or hostname; empty if no container has that name.
      *
      * @param stack if present, only containers of this stack count
      */

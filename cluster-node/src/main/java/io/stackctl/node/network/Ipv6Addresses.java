@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The IPv6 addresses by which containers of this node reach others. There are none where one of the two machines gives its containers none: who
- * tries such an address waits in vain.
+ * The IPv6 addresses at which this node's containers can reach other containers. An address is left out if either node
+ * has no IPv6 for containers, because connecting to it would time out.
  */
 final class Ipv6Addresses {
     private final NodePicture picture;
@@ -29,21 +29,21 @@ final class Ipv6Addresses {
                 .orElse(Set.of());
     }
 
-    /** By the addresses to which packets for their containers go. */
+    /** Returns the nodes that have IPv6, identified by the address to which their containers' packets are sent. */
     private static Set<String> machines(Transit way) {
         var machines = new HashSet<String>();
         way.ipv6().forEach(node -> Optional.ofNullable(way.nodes().get(node)).ifPresent(machines::add));
         return machines;
     }
 
-    /** Where that network has them; empty when nobody can be reached by one. */
+    /** Returns the network's IPv6 subnet, or empty if no container is reachable over IPv6. */
     Optional<Ipv6Subnet> subnet(NetworkId network) {
         return machines.isEmpty()
                 ? Optional.empty()
                 : Optional.ofNullable(picture.networks().get(network)).flatMap(NetworkAssignment::ipv6);
     }
 
-    /** Of the container or service that has that IPv4 address on the network. */
+    /** Returns the IPv6 address of the container or service that has this IPv4 address on the network. */
     Optional<Ipv6Address> of(NetworkId network, Ipv4Address address) {
         return subnet(network)
                 .filter(_ -> !mayHaveJoined(network, address) && isReached(network, address))
@@ -51,8 +51,9 @@ final class Ipv6Addresses {
     }
 
     /**
-     * Whether a container may have that address that is no task. Engines give those an IPv6 address of their own choice, as a rule the one that
-     * follows from the other. Tasks get addresses of that half of the network only when there are no others.
+     * Whether the address may belong to a standalone container. The engine chooses the IPv6 address of such a
+     * container, usually the one derived from its IPv4 address. Tasks get addresses from that half of the subnet only
+     * when the other half is full.
      */
     private boolean mayHaveJoined(NetworkId network, Ipv4Address address) {
         return Optional.ofNullable(picture.networks().get(network))
@@ -74,7 +75,7 @@ final class Ipv6Addresses {
                         .isPresent());
     }
 
-    /** Those of the tasks that have an IPv6 address, by their others. */
+    /** Returns the IPv4 addresses of the tasks that also have an IPv6 address. */
     List<Ipv4Address> reached(NetworkId network, List<Ipv4Address> tasks) {
         var behind = picture.endpoints().getOrDefault(network, Table.empty());
         return tasks.stream()

@@ -21,28 +21,29 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /*
- * Managers call a node lost when its daemon is silent. Its machine may be well: then kernel and containers go on with every open connection.
- * Only where the machine does not answer either, those who are connected there would wait for as long as their own patience lasts.
+ * Managers mark a node as lost when its daemon stops responding. The host may still be healthy, in which case the
+ * kernel and containers keep serving every open connection. Clients hang until their own timeouts only if the host is
+ * down too.
  */
-/** Finds out which of the lost nodes have lost their machine, and says whose answers nobody has to wait for any more. */
+/** Detects which lost nodes have an unreachable host, and reports the addresses whose connections can be reset. */
 final class LostMachines {
     private final Predicate<Ipv4Address> answers;
     private final Consumer<SortedSet<Ipv4Address>> onGone;
     private final Consumer<SortedSet<Ipv6Address>> onGoneIpv6;
     private Optional<NodePicture> next = Optional.empty();
     private boolean looking;
-    /** Those that were told; of the looking thread alone. */
+    /** Hosts already reported. Accessed only by the probing thread. */
     private final TreeSet<Ipv4Address> gone = new TreeSet<>();
 
     /**
-     * @param answers whether a machine does, by its address between nodes
-     * @param onGone hears the addresses of such machines and of their tasks
+     * @param answers tests whether a host responds at its transit address
+     * @param onGone receives the addresses of unreachable hosts and of their tasks
      */
     LostMachines(Predicate<Ipv4Address> answers, Consumer<SortedSet<Ipv4Address>> onGone) {
         this(answers, onGone, _ -> {});
     }
 
-    /** {@code onGoneIpv6}: hears those of IPv6 that their tasks have. */
+    /** {@code onGoneIpv6} receives the IPv6 addresses of those tasks. */
     LostMachines(
             Predicate<Ipv4Address> answers,
             Consumer<SortedSet<Ipv4Address>> onGone,
@@ -52,7 +53,10 @@ final class LostMachines {
         this.onGoneIpv6 = onGoneIpv6;
     }
 
-    /** Returns at once: to ask them may take a while. One that still answers is asked again with the next call. */
+    /**
+     * Probes in the background, because probing can be slow. A host that still responds is probed again on the next
+     * call.
+     */
     void look(NodePicture picture) {
         if (begins(picture)) {
             Thread.ofVirtual().name("lost-machines").start(this::run);
@@ -66,7 +70,7 @@ final class LostMachines {
         return begins;
     }
 
-    /** Whether everything was looked at that it was told. */
+    /** Whether all requested probes have finished. */
     synchronized boolean isIdle() {
         return !looking;
     }
@@ -106,7 +110,7 @@ final class LostMachines {
         return Immutable.sorted(silent);
     }
 
-    /** A machine refuses the connection, or takes it, whether its daemon is there or not. */
+    /** A live host either accepts or refuses the connection, whether or not its daemon is running. */
     static boolean answers(Ipv4Address node) {
         try (var socket = new Socket()) {
             socket.connect(

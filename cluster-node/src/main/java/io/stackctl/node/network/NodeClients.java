@@ -21,27 +21,28 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The containers of this node by their addresses, as the name server knows them. Goes on from one picture to the next by what differs.
+ * This node's containers by address, as the DNS server sees them. Updated incrementally from one desired node state to
+ * the next.
  *
- * @param tasks of the picture that it is for
- * @param hosts the containers that these can look up, on any node
+ * @param tasks the tasks of the desired node state that this index reflects
+ * @param hosts the containers that these tasks can look up, on any node
  */
 record NodeClients(
         SortedMap<TaskKey, TaskAssignment> tasks,
         SortedMap<NetworkId, NetworkAssignment> networks,
         Table<Ipv4Address, Here> byAddress,
         HostIndex hosts) {
-    /** The engine's resolver forwards to ours, so a service that lists it under {@code dns} asks for what it has anyway. */
+    /** The engine's resolver forwards to ours, so listing it under {@code dns} is the same as the default. */
     private static final String EMBEDDED_RESOLVER = "127.0.0.11";
 
     static final NodeClients NONE =
             new NodeClients(Immutable.emptyMap(), Immutable.emptyMap(), Table.empty(), HostIndex.EMPTY);
 
-    /** {@code network}: the one on which the task has the address. */
+    /** {@code network} is the network on which the task has the address. */
     record Here(TaskAssignment task, NetworkId network, DnsTable.Client client) {}
 
     NodeClients next(NodePicture picture) {
-        // Whom a container may ask for the rest follows from its networks.
+        // A container's upstream resolvers depend on its networks.
         var known = networks.equals(picture.networks()) ? this : NONE;
         var touched = new HashSet<TaskAddress>();
         for (var task : picture.tasks().values()) {

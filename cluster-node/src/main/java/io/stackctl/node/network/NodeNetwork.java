@@ -37,30 +37,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Names and published ports of one node. Both follow the same picture; when {@link #follow} returns, new connections and
- * new questions see that picture.
+ * Provides DNS, load balancing and published ports on one node, all from the same desired node state. When {@link
+ * #follow} returns, new connections and DNS queries see that state.
  */
 public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
-    /** How long until a port or name server address that could not be had is tried again. */
+    /** Retry interval for a port or DNS server address that could not be bound. */
     private static final Duration NETWORK_RETRY = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetwork.class);
 
     /**
-     * How long until a port is tried again that another program has, on a node without a task of the service: others serve it, and that
-     * program may only restart.
+     * Retry interval for a port that another process holds, on a node without a task of the service. Other nodes serve
+     * the port, and that process may only be restarting.
      */
     private static final Duration REMOTE_RETRY = Duration.ofSeconds(30);
 
-    /** How long until a way to other nodes is tried again that could not be made; each try starts programs. */
+    /** Retry interval for a tunnel that could not be set up. Each attempt spawns processes. */
     private static final Duration TUNNEL_RETRY = Duration.ofSeconds(3);
 
     private static final int DNS_PORT = 53;
 
-    /** Where the resolver listens when the firewall leads port 53 there: below those that the kernel gives to whoever wants any. */
+    /** The resolver's port when the firewall redirects port 53 to it. It is below the kernel's ephemeral port range. */
     private static final int RESOLVER_PORT = 26_353;
 
-    /** How often the node looks whether somebody has taken its rules out of the machine's firewall. */
+    /** How often the node checks whether its rules have been removed from the host's firewall. */
     private static final Duration FIREWALL_CHECK = Duration.ofSeconds(5);
 
     private final Tunnels tunnels;
@@ -74,20 +74,20 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private final RealHardware hardware;
     private final Function<NetworkId, Optional<GatewayRank>> ranks;
     private Optional<NodePicture> latest = Optional.empty();
-    /** {@link #latest} is from an earlier life of the daemon. */
+    /** Whether {@link #latest} was saved by an earlier run of the daemon. */
     private boolean kept;
 
     private NodeClients clients = NodeClients.NONE;
     private List<BindFailure> failures = List.of();
     private boolean retrying;
     private String trouble = "";
-    /** The machine's rules for what comes in count for IPv6 and for nothing else. True until it was looked at. */
+    /** Whether the host filters incoming IPv6 traffic but not IPv4. True until first checked. */
     private volatile boolean filtersIpv6Alone = true;
 
     private String filterTrouble = "";
     private String restoreTrouble = "";
 
-    /** @param retries runs the tries to have a port or address that could not be had, and looks after the firewall */
+    /** @param retries retries ports and addresses that could not be bound, and runs the periodic firewall check */
     public NodeNetwork(
             Tunnels tunnels,
             Firewall firewall,
@@ -109,7 +109,10 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         var _ = retries.scheduleWithFixedDelay(this::restore, pause, pause, TimeUnit.MILLISECONDS);
     }
 
-    /** How this node takes part in networks over several nodes: not at all without a firewall that keeps strangers out of them. */
+    /**
+     * Returns how this node takes part in overlay networks. Empty without a firewall, which is needed to keep outsiders
+     * out of them.
+     */
     public Optional<DataPath> dataPath() {
         return firewall.isThere()
                 ? tunnels.describe()
@@ -125,23 +128,24 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
                 .orElse(firewall.forwarding() == Forwarding.NONE ? "the firewall of its Docker Engine" : "");
     }
 
-    /** Whether the firewall takes clients to tasks, past the machine's own rules for what comes in. */
+    /** Whether the firewall routes clients to tasks, bypassing the host's rules for incoming traffic. */
     private boolean leadsClients() {
         try {
             return firewall.isThere()
                     && clientPath.get() == ClientPath.NFTABLES
                     && firewall.forwarding() != Forwarding.NONE;
         } catch (IOException failure) {
-            LOG.warn("cannot keep by what clients are led to published ports: {}", failure.getMessage());
+            LOG.warn("cannot read or save the routing mode for published ports: {}", failure.getMessage());
             return false;
         }
     }
 
     /**
-     * Serves the picture's names and ports from now on. A port that another process holds does not keep the node from
-     * following: its tasks say so, and the port is tried again until it can be had.
+     * Applies the DNS records and published ports of the desired node state. A port held by another process does not
+     * put the node out of sync: the service's tasks report the conflict, and binding is retried until it succeeds.
      *
-     * @throws IOException the kernel still leads connections as before, so managers must not hear that this picture is followed
+     * @throws IOException if the kernel still routes connections by older rules, so the node must not confirm this
+     *     state to the managers
      */
     @Override
     public synchronized void follow(NodePicture cluster) throws IOException {
@@ -172,11 +176,11 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         var picture = OwnNode.of(cluster);
         clients = clients.next(cluster);
         if (before.isEmpty()) {
-            // The kernel still leads connections as the daemon before has told it: what clients wait for are names.
+            // The kernel still has the previous daemon's rules, so DNS is all that clients are waiting for.
             names.use(new PictureNames(cluster, clients));
         }
         boolean named = listen(picture);
-        // Before the first picture nothing leads to other nodes, so nothing has to wait for the ways there.
+        // Nothing routes to other nodes before the first state is applied, so nothing has to wait for the tunnels.
         var joining = before.isEmpty()
                 ? CompletableFuture.supplyAsync(() -> join(cluster), Thread::startVirtualThread)
                 : CompletableFuture.completedFuture(join(cluster));
@@ -190,7 +194,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         before.ifPresent(known -> {
             firewall.end(GoneAddresses.between(known, cluster));
             firewall.endIpv6(GoneAddresses.ipv6Between(known, cluster));
-            // Its task starts when this picture is confirmed.
+            // The task that reuses the address starts once this state is confirmed.
             firewall.awaitEnd(address -> GoneAddresses.isGivenAnew(known, cluster, address));
         });
         lost.look(cluster);
@@ -204,7 +208,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         }
     }
 
-    /** What cannot be had of the tunnels does not keep the node from serving what it can. */
+    /** A tunnel failure does not stop the node from applying everything else. */
     private boolean join(NodePicture cluster) {
         try {
             if (kept) {
@@ -217,7 +221,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         } catch (IOException failure) {
             var words = String.valueOf(failure.getMessage());
             if (!words.equals(trouble)) {
-                LOG.warn("not all containers of other nodes are reached: {}", words);
+                LOG.warn("some containers on other nodes are unreachable: {}", words);
                 trouble = words;
             }
             return false;
@@ -239,14 +243,14 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         } catch (IOException failure) {
             var words = String.valueOf(failure.getMessage());
             if (!words.equals(filterTrouble)) {
-                LOG.warn("service addresses and published ports do not follow: {}", words);
+                LOG.warn("cannot update virtual IPs and published ports: {}", words);
                 filterTrouble = words;
             }
             return false;
         }
     }
 
-    /** Not under this object's lock: no picture waits for the look at the firewall. */
+    /** Runs without this object's lock, so that the firewall check never delays an update. */
     private void restore() {
         try {
             firewall.check();
@@ -255,25 +259,25 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         } catch (IOException failure) {
             var words = String.valueOf(failure.getMessage());
             if (!words.equals(restoreTrouble)) {
-                LOG.warn("the firewall's table cannot be restored: {}", words);
+                LOG.warn("cannot restore the nftables table: {}", words);
                 restoreTrouble = words;
             }
         }
     }
 
-    /** Networks of containers that are not ours come and go as well. */
+    /** Also picks up added and removed engine networks that stackctl does not manage. */
     private synchronized void filterAgain() {
         guests.lookAgain();
         latest.ifPresent(lost::look);
         var _ = latest.isEmpty() || filter(latest.get(), new ServedPorts(OwnNode.of(latest.get()), ranks));
     }
 
-    /** Where the firewall leads port 53 there, a service can publish that port. */
+    /** When the firewall redirects port 53 to the resolver, a service can publish port 53 itself. */
     private int resolver() {
         return firewall.isThere() ? RESOLVER_PORT : DNS_PORT;
     }
 
-    /** What goes through the name server and the proxy. */
+    /** Returns traffic counters of the DNS server and the proxy. */
     public NodeMeasures.Traffic traffic() {
         return new NodeMeasures.Traffic(
                 names.answered(),
@@ -309,7 +313,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         return tunnels.encryptedWay(other);
     }
 
-    /** Never in the middle of {@link #follow}, whose sockets would look like those of a stranger. */
+    /** Never runs during {@link #follow}, whose sockets would look like those of another process. */
     @Override
     public synchronized Optional<String> obstacle(io.stackctl.view.Frontend frontend) {
         return ServedPorts.published(frontend).flatMap(ports::probe);

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Leaves in a picture only those published ports that this node serves, and behind each the tasks that it reaches. Pictures of older
- * managers, and those that an older version left on the disk, know of no tunnels.
+ * Reduces a desired node state to the published ports that this node serves and the tasks that it can reach. States
+ * from older managers, or saved to disk by an older version, have no tunnels.
  */
 final class OwnNode {
     private final NodePicture cluster;
@@ -31,9 +31,9 @@ final class OwnNode {
     }
 
     /**
-     * Nodes that pass on to each other serve every port, but one that the user wants on a single address. Where they do not,
-     * a node without a task that serves refuses connections while others have one, so that clients go on to the next node.
-     * While nobody serves anywhere, the nodes with tasks of the service hold connections for the one that comes next.
+     * Nodes in the routing mesh serve every port, except a port bound to a single address. Outside the mesh, a node
+     * without a serving task refuses connections while other nodes have one, so that clients try the next node. While
+     * no task is serving anywhere, the nodes with tasks of the service hold connections for the next task.
      */
     private Optional<Frontend> frontend(Frontend frontend) {
         boolean reached = frontend.backends().isEmpty()

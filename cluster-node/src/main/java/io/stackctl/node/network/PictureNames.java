@@ -23,8 +23,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The names of a node's picture. Of the addresses behind a name only those are given out that lead somewhere from this node: tasks on it, and on
- * a network with a tunnel all tasks of nodes that have one as well, and services' own. One that leads nowhere costs its caller a time-out.
+ * Resolves DNS names from the desired node state. Returns only addresses that are reachable from this node: local
+ * tasks, virtual IPs and, on a network with a tunnel, tasks on nodes that also have a tunnel. An unreachable address
+ * would cost the client a timeout.
  */
 final class PictureNames implements Directory {
     private static final int NAME_MOST = 253;
@@ -36,7 +37,7 @@ final class PictureNames implements Directory {
     private final Ipv6Addresses ipv6;
     private final Map<String, Boolean> shared = new ConcurrentHashMap<>();
 
-    /** {@code clients}: those of the picture. */
+    /** {@code clients} must be built from the same state. */
     PictureNames(NodePicture picture, NodeClients clients) {
         this.picture = picture;
         this.here = clients.byAddress();
@@ -53,7 +54,7 @@ final class PictureNames implements Directory {
         return find(asking).map(Here::client).or(() -> joined(asking));
     }
 
-    /** One that is no task has an address from the engine's own part of a network. */
+    /** A standalone container has an address from the engine's own range of the network. */
     private Optional<DnsTable.Client> joined(InetAddress asking) {
         return Ipv4Address.parse(asking.getHostAddress())
                 .flatMap(address -> picture.networks().values().stream()
@@ -66,15 +67,15 @@ final class PictureNames implements Directory {
     }
 
     /**
-     * A name without an address that leads anywhere is known all the same: it is answered at once with "no address". It exists, and
-     * nobody else may be asked for it.
+     * A name without a reachable address still exists: it gets an immediate empty response and must not be forwarded
+     * upstream.
      */
     @Override
     public Optional<List<InetAddress>> addresses(
             String network, String name, Optional<String> stack, Optional<TaskKey> asker) {
         var id = new NetworkId(network);
         var zone = Optional.ofNullable(picture.zones().get(id));
-        // What a client asks for may look like a name that is there for one stack alone.
+        // A query can look like one of the internal names that are scoped to a single stack.
         if (zone.isEmpty() || DnsZone.stack(name).isPresent()) {
             return Optional.empty();
         }

@@ -29,21 +29,21 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What the node's firewall must hold for a picture. */
+/** Derives the node's firewall rules from the desired node state. */
 final class PictureRules {
     private final NodePicture cluster;
     private final StartingRoutes starting;
 
-    /** {@code hosts}: the index of that picture. */
+    /** {@code hosts} is the index for that state. */
     PictureRules(NodePicture cluster, HostIndex hosts) {
         this.cluster = cluster;
         this.starting = new StartingRoutes(cluster, hosts);
     }
 
     /**
-     * @param guests the engine's networks on this machine
+     * @param guests the engine's networks on this host
      * @param resolver the port on which the node's resolver listens
-     * @param forwarding what the engine lets pass
+     * @param forwarding what the engine's firewall allows
      */
     NodeRules with(SortedSet<GuestNetwork> guests, int resolver, List<PortRules> ports, Forwarding forwarding) {
         return new NodeRules(
@@ -59,10 +59,10 @@ final class PictureRules {
                 forwarding == Forwarding.MARKED);
     }
 
-    /** The same for networks that have IPv6 addresses. {@code held}: ports whose sockets the daemon has. */
+    /** Returns the rules for networks with IPv6 addresses. {@code held} lists the ports that the daemon has bound. */
     Ipv6Rules ipv6(SortedSet<GuestNetwork> guests, List<Ipv6Port> ports, Collection<PublishedPort> held) {
         var addresses = new Ipv6Addresses(cluster);
-        // Networks are kept apart also where names lead nobody to these addresses.
+        // Networks must be isolated even when DNS does not return these addresses.
         var bridges = cluster.networks().values().stream()
                 .flatMap(network -> network.ipv6().stream()
                         .map(subnet -> new Ipv6Bridge(
@@ -108,7 +108,7 @@ final class PictureRules {
         return services;
     }
 
-    /** Of a node whose packets come from no address that can be read, none are taken. */
+    /** Packets are not accepted from a node whose source address cannot be parsed. */
     private NodeWays ways(Transit transit) {
         var nodes = new TreeMap<Ipv4Address, Ipv4Address>();
         transit.nodes()

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The hardware addresses of containers here that other nodes cannot know. */
+/** Tracks the MAC addresses of local containers that other nodes cannot derive. */
 final class RealHardware {
     private static final Logger LOG = LoggerFactory.getLogger(RealHardware.class);
 
@@ -23,7 +23,7 @@ final class RealHardware {
     private Optional<NodePicture> picture = Optional.empty();
     private Map<Ipv4Address, String> told = Map.of();
 
-    /** Who leads frames to them. */
+    /** Redirects frames to those MAC addresses. */
     interface Frames {
         void lead(Map<Ipv4Address, String> real) throws IOException;
     }
@@ -32,14 +32,17 @@ final class RealHardware {
         this.frames = frames;
     }
 
-    /** All that the engine has now. */
+    /** Records the engine's complete current list. */
     synchronized void seen(List<JoinedContainer> joined, List<TaskInterface> tasks) {
         this.joined = List.copyOf(joined);
         this.tasks = List.copyOf(tasks);
         tell(wanted());
     }
 
-    /** A task's IP address may be another's long before the next look at the engine, and that one would get no frame. */
+    /**
+     * A task's IP address can be reassigned long before the engine is next polled, and the new owner would receive no
+     * frames.
+     */
     synchronized void follow(NodePicture now) {
         picture = Optional.of(now);
         var wanted = wanted();
@@ -73,13 +76,13 @@ final class RealHardware {
         return owners;
     }
 
-    /** What fails is tried again with the next look at the engine. */
+    /** A failure is retried when the engine is next polled. */
     private void tell(Map<Ipv4Address, String> real) {
         told = real;
         try {
             frames.lead(real);
         } catch (IOException failure) {
-            LOG.warn("other nodes do not reach containers that have joined networks here: {}", failure.getMessage());
+            LOG.warn("other nodes cannot reach containers attached to networks on this node: {}", failure.getMessage());
         }
     }
 }

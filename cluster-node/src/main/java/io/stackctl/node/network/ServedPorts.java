@@ -30,17 +30,19 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The published ports that this node serves, each with the tasks behind it as they are reached from here. */
+/** The published ports that this node serves, each with its tasks as they are reached from this node. */
 final class ServedPorts {
     private final NodePicture picture;
     private final Function<NetworkId, Optional<GatewayRank>> ranks;
 
-    /** {@code picture}: as {@link OwnNode} leaves it. */
+    /** {@code picture} must have been reduced by {@link OwnNode}. */
     ServedPorts(NodePicture picture) {
         this(picture, _ -> Optional.empty());
     }
 
-    /** {@code ranks}: of the networks as the engine has them, which may be under another name than the picture's, or without IPv6. */
+    /**
+     * {@code ranks} ranks the networks as they exist in the engine, where they may have a different name or lack IPv6.
+     */
     ServedPorts(NodePicture picture, Function<NetworkId, Optional<GatewayRank>> ranks) {
         this.ranks = ranks;
         this.picture = picture;
@@ -64,11 +66,11 @@ final class ServedPorts {
     }
 
     /**
-     * The same ports as the node's firewall serves them. What it leaves out is served by the sockets.
+     * Returns the ports that the node's firewall serves. The proxy serves the rest.
      *
-     * @param held the ports whose sockets the daemon has
-     * @param direct whether clients are led to tasks by the firewall
-     * @param forwarding what the engine lets pass to tasks
+     * @param held the ports that the daemon has bound
+     * @param direct whether the firewall routes clients to tasks
+     * @param forwarding what the engine's firewall allows through to tasks
      */
     List<PortRules> rules(Set<PublishedPort> held, boolean direct, Forwarding forwarding) {
         return picture.frontends().stream()
@@ -79,10 +81,11 @@ final class ServedPorts {
     }
 
     /**
-     * The ports whose connections by IPv6 the node's firewall leads to tasks: to those here, else to those of other nodes on a network that is here,
-     * too. What it leaves out is served by the sockets, such as ports whose tasks answer by another network than the one that has IPv6 addresses.
+     * Returns the ports whose IPv6 connections the firewall routes: to local tasks, or else to remote tasks on a
+     * network that this node also has. The proxy serves the rest, such as ports whose tasks respond through a network
+     * without IPv6.
      *
-     * @param held the ports whose sockets the daemon has
+     * @param held the ports that the daemon has bound
      */
     List<Ipv6Port> ipv6(Set<PublishedPort> held, Ipv6Addresses addresses) {
         return picture.frontends().stream()
@@ -113,7 +116,7 @@ final class ServedPorts {
                 .flatMap(given -> addresses.of(given.network(), given.address()).stream());
     }
 
-    /** Nodes answer each other on encrypted networks and internal ones for tasks alone. */
+    /** On encrypted and internal networks, nodes exchange responses only for tasks. */
     private Stream<Ipv6Address> elsewhere(io.stackctl.view.Frontend.Backend backend, Ipv6Addresses addresses) {
         return picture.networks().values().stream()
                 .filter(network -> network.subnet().contains(backend.address())
@@ -137,7 +140,7 @@ final class ServedPorts {
                 port.address().filter(address -> !address.isAnyLocalAddress()).flatMap(ServedPorts::address),
                 port.port(),
                 held || picture.isHeldByOwnTask(frontend),
-                // The kernel writes nothing into a stream.
+                // The kernel cannot insert a PROXY protocol header into a stream.
                 direct && reached && !frontend.proxyProtocol() ? everywhere : List.of(),
                 passedOnBy(frontend),
                 passed(frontend, everywhere, reached, held),
@@ -150,7 +153,7 @@ final class ServedPorts {
                 .toList();
     }
 
-    /** Whether the firewall can lead connections to the tasks here. */
+    /** Whether the firewall can route connections to the local tasks. */
     private boolean reaches(io.stackctl.view.Frontend frontend, Forwarding forwarding) {
         return switch (forwarding) {
             case ALL -> true;
@@ -163,9 +166,10 @@ final class ServedPorts {
     }
 
     /**
-     * Where connections go that other nodes pass on to this one. A node whose daemon is away, or that is cut off from the managers, does so
-     * long after the last task here has gone: they are passed on once more, to a node that has one. Where the firewall cannot lead them to
-     * the tasks here, the socket that the daemon holds takes them.
+     * Returns the targets for connections that other nodes forward to this node. A node whose daemon is down, or that
+     * is cut off from the managers, keeps forwarding long after the last local task is gone; those connections are
+     * forwarded again to a node that has a task. If the firewall cannot route to the local tasks, the daemon's socket
+     * accepts the connections.
      */
     private List<Target> passed(
             io.stackctl.view.Frontend frontend, List<Target> everywhere, boolean reached, boolean held) {
@@ -180,7 +184,7 @@ final class ServedPorts {
                 : List.of();
     }
 
-    /** The table knows nothing of IPv6, and of what a machine says to itself. */
+    /** The table handles neither IPv6 nor loopback traffic. */
     private static boolean isOfFirewall(PublishedPort port) {
         return port.address()
                 .map(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
@@ -199,12 +203,15 @@ final class ServedPorts {
         return Ipv4Address.parse(address.getHostAddress());
     }
 
-    /** The port of a node's address on the transit where it takes what others pass on for this one. */
+    /** Returns the port on a node's transit address that accepts forwarded connections for this published port. */
     private static int passedOnBy(io.stackctl.view.Frontend frontend) {
         return frontend.transit().orElse(frontend.port());
     }
 
-    /** A port whose address cannot be read is not served at all: never on more addresses than the user wrote. */
+    /**
+     * A port whose address cannot be parsed is not served, so that it is never exposed on more addresses than the user
+     * specified.
+     */
     static Optional<PublishedPort> published(io.stackctl.view.Frontend frontend) {
         return published(frontend.hostAddress(), frontend.port(), frontend.protocol());
     }
@@ -222,7 +229,7 @@ final class ServedPorts {
                 : Optional.empty();
     }
 
-    /** {@code guarded}: whether the node has a firewall. */
+    /** {@code guarded} is whether the node has a firewall. */
     static Transit transit(NodePicture picture, boolean guarded) {
         return picture.transit()
                 .map(way -> new Transit(
@@ -232,7 +239,10 @@ final class ServedPorts {
                 .orElse(Transit.NONE);
     }
 
-    /** Tasks here by their own address; those of other nodes by their node's, once for each task, so that all get as much. */
+    /**
+     * Lists local tasks by their own address and remote tasks by their node's address, once per task so that load is
+     * spread evenly.
+     */
     private List<Backend> backends(io.stackctl.view.Frontend frontend) {
         return frontend.backends().stream()
                 .flatMap(backend -> picture.tasks().containsKey(backend.task())
@@ -244,7 +254,10 @@ final class ServedPorts {
                 .toList();
     }
 
-    /** For what other nodes pass on: those that serve, else those that come or go, which others may know sooner or later than this node. */
+    /**
+     * Returns the backends for connections that other nodes forward: serving tasks, or else starting and draining
+     * tasks, because other nodes may learn of a change before or after this node.
+     */
     private List<Backend> own(io.stackctl.view.Frontend frontend) {
         var serving = here(frontend.backends());
         return serving.isEmpty() ? here(frontend.leaving()) : serving;
@@ -270,8 +283,8 @@ final class ServedPorts {
     }
 
     /**
-     * The address that belongs to the way by which the task answers the world.
-     * A client who asks one address and is answered by another does not listen.
+     * Returns the task's address on the network of its default route. A client ignores a response that comes from a
+     * different address than the one it contacted.
      */
     private Optional<TaskAddress> answering(TaskAssignment task) {
         return task.addresses().stream().min(Comparator.comparing(given -> rank(given.network())));
@@ -289,7 +302,7 @@ final class ServedPorts {
                 .orElse(false);
     }
 
-    /** SCTP has no proxy in user space; the converter says so. */
+    /** There is no user-space proxy for SCTP; the compose converter reports that. */
     private static Optional<Protocol> protocol(PortSpec.Protocol protocol) {
         return switch (protocol) {
             case TCP -> Optional.of(Protocol.TCP);

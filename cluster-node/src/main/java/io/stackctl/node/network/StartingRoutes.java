@@ -22,7 +22,7 @@ final class StartingRoutes {
         this.hosts = hosts;
     }
 
-    /** By virtual IP. */
+    /** Returns the routes by virtual IP. */
     Table<Ipv4Address, StartingTasks<Ipv4Address>> on(NetworkId network) {
         var services = picture.services().getOrDefault(network, Table.empty());
         var reachable = picture.endpoints().getOrDefault(network, Table.empty());
@@ -65,7 +65,10 @@ final class StartingRoutes {
         return routes;
     }
 
-    /** Judged by who has an address now: a task that has ended stays assigned to the node, but its address can be reused. */
+    /**
+     * Uses the current owner of each address: a task that has ended stays assigned to the node, but its address can be
+     * reused.
+     */
     private List<Ipv4Address> peers(NetworkId network, DnsHost target) {
         var all = hosts.of(network).all();
         return picture.tasks().values().stream()

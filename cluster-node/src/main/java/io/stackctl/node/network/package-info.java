@@ -1,6 +1,6 @@
 /**
- * What one node does for its containers' traffic: {@link io.stackctl.node.network.NodeNetwork} follows the node's picture
- * with names and published ports.
+ * Container networking on one node. {@link io.stackctl.node.network.NodeNetwork} applies the desired node state to DNS,
+ * load balancing and published ports.
  */
 @NullMarked
 package io.stackctl.node.network;

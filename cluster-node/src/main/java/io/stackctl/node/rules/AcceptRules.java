@@ -15,11 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * Two chains of others have a say in what is ours, and each gets one rule. Docker drops what comes from one network to another; in
- * DOCKER-USER an operator's rules come before that. And where the machine filters what comes in, as with ufw, the resolver and what
- * other nodes send would be lost. Both rules look at the connection's mark alone: a rule by interface would open networks to each other.
+ * Two chains that we do not own affect our traffic, and each gets one rule. Docker drops traffic between networks, but
+ * evaluates DOCKER-USER first. A host firewall such as ufw would drop DNS queries and traffic from other nodes in
+ * INPUT. Both rules match only the connection mark, because matching by interface would break isolation between
+ * networks.
  */
-/** The rules that let our connections pass the machine's other firewalls. */
+/** Maintains the iptables rules that let our connections through the host's other firewalls. */
 final class AcceptRules {
     private static final Logger LOG = LoggerFactory.getLogger(AcceptRules.class);
     private static final String FORWARDED = "DOCKER-USER";
@@ -41,7 +42,7 @@ final class AcceptRules {
 
     private static final String LISTED = String.join(" ", RULE);
 
-    /** By these, who is on one bridge asks for the others there, and is answered. Connection tracking leaves them without any mark. */
+    /** Neighbor solicitations and advertisements within a bridge. Connection tracking does not mark them. */
     private static final List<List<String>> NEIGHBOURS = Stream.of("135", "136")
             .map(type -> List.of(
                     "-p", "icmpv6", "--icmpv6-type", type, "-m", "physdev", "--physdev-is-bridged", "-j", "ACCEPT"))
@@ -53,31 +54,31 @@ final class AcceptRules {
         this.variants = variants;
     }
 
-    /** A machine may have rules of both kinds, those of nftables and the older ones, and a packet has to pass both. */
+    /** A host can have both nftables and legacy iptables rules, and a packet must pass both. */
     static AcceptRules find() {
         var current = HostProgram.find("iptables-nft").or(() -> HostProgram.find("iptables"));
         return new AcceptRules(
                 Stream.concat(current.stream(), legacy().stream()).toList());
     }
 
-    /** For IPv6, of which the machine has rules of their own. */
+    /** IPv6 has a separate rule set. */
     static AcceptRules findIpv6() {
         var current = HostProgram.find("ip6tables-nft").or(() -> HostProgram.find("ip6tables"));
         return new AcceptRules(
                 Stream.concat(current.stream(), legacyIpv6().stream()).toList());
     }
 
-    /** The program for rules of the older kind for IPv6, where there are any. */
+    /** Returns ip6tables-legacy if the host has legacy IPv6 rules. */
     static Optional<HostProgram> legacyIpv6() {
         return hasLegacyRules(LEGACY_IPV6) ? HostProgram.find("ip6tables-legacy") : Optional.empty();
     }
 
-    /** The program for rules of the older kind, where there are any. */
+    /** Returns iptables-legacy if the host has legacy rules. */
     static Optional<HostProgram> legacy() {
         return hasLegacyRules(LEGACY_TABLES) ? HostProgram.find("iptables-legacy") : Optional.empty();
     }
 
-    /** Asking the old program would make its tables. */
+    /** Reads /proc, because running the legacy program would create its tables. */
     private static boolean hasLegacyRules(Path tables) {
         try {
             return Files.exists(tables) && Files.readString(tables).contains("filter");
@@ -87,15 +88,16 @@ final class AcceptRules {
     }
 
     /**
-     * Puts back what is missing.
+     * Restores missing rules.
      *
-     * @return whether connections from one network to another can pass: there is an engine whose firewall has room for the rule
+     * @return whether connections can pass between networks, which requires an engine whose firewall has a chain for
+     *     the rule
      */
     boolean hold() {
         boolean forwarded = false;
         boolean dropped = false;
         for (var variant : variants) {
-            // While nothing is missing, this is the only program that runs.
+            // When nothing is missing, this is the only process spawned.
             var listed = list(variant);
             var chains = new FilterChains(listed.orElse(""));
             holdInput(variant, chains);
@@ -113,21 +115,22 @@ final class AcceptRules {
     }
 
     /**
-     * An engine that is restarted with live-restore leaves the operator's chain behind the one that keeps its networks apart, until it next
-     * makes a network. This does what the engine does then; in one step, so that no packet passes without the operator's rules.
+     * An engine restarted with live-restore leaves DOCKER-USER after its isolation chain until it next creates a
+     * network. This moves the chain back to the front as the engine would, atomically, so that no packet bypasses the
+     * operator's rules.
      */
     private static boolean putFirst(HostProgram iptables) {
         var moved = "*filter\n-D %1$s -j %2$s\n-I %1$s -j %2$s\nCOMMIT\n".formatted(FORWARD, FORWARDED);
         try {
             var _ = iptables.beside("-restore").run(moved, "--noflush", "--wait=5");
-            LOG.info("the engine had left {} behind its own rules in {}: it is first again", FORWARDED, FORWARD);
+            LOG.info("the engine left {} after its own rules in {}; moved it back to the front", FORWARDED, FORWARD);
             return true;
         } catch (IOException refused) {
             return false;
         }
     }
 
-    /** Empty where the table has rules that this program cannot show; single chains may still be asked. */
+    /** Returns empty if the table has rules that this program cannot list. Individual chains may still be readable. */
     private static Optional<String> list(HostProgram iptables) {
         try {
             return Optional.of(iptables.list("--wait", "5", "-S")).filter(all -> all.contains("-P " + INPUT));
@@ -137,8 +140,9 @@ final class AcceptRules {
     }
 
     /**
-     * What others put before our rule against some senders or ports, as fail2ban does, is meant and stays there. A rule that refuses everybody
-     * gets a copy of ours right before it. The one behind stays: it could only be deleted by its number, which may be another rule's by then.
+     * Rules that others insert before ours to block specific senders or ports, as fail2ban does, are intentional and
+     * stay in front. A rule that drops all traffic gets a copy of our rule directly before it. The original stays,
+     * because it could only be deleted by number, and that number may refer to another rule by then.
      */
     private static void holdInput(HostProgram iptables, FilterChains chains) {
         int copies = Collections.frequency(chains.rules(INPUT), LISTED);
@@ -150,14 +154,17 @@ final class AcceptRules {
             if (copies > 1 && !runs(iptables, "-D", INPUT, RULE)) {
                 return;
             }
-            LOG.warn("rule {} of INPUT would refuse other nodes and questions for names: ours goes before it", number);
+            LOG.warn("rule {} of INPUT would block traffic from other nodes and DNS queries; inserting the " + "stackctl rule before it", number);
             var placed = new ArrayList<>(RULE);
             placed.addFirst(Integer.toString(number));
             var _ = runs(iptables, "-I", INPUT, placed);
         });
     }
 
-    /** The same for what is forwarded alone. An engine has a chain for operators here only if it cares for IPv6 at all. */
+    /**
+     * Restores only the rules for forwarded traffic. For IPv6, DOCKER-USER exists only if the engine manages IPv6
+     * rules.
+     */
     boolean holdForwarded() {
         boolean all = true;
         for (var variant : variants) {
@@ -178,10 +185,10 @@ final class AcceptRules {
     }
 
     /**
-     * The chain that an engine has put before its others. An engine that was told to use nftables, and does not quite, leaves the
-     * operator's chain of its former life behind its own, where it changes nothing.
+     * Returns the first of the engine's chains. An engine that has only partly switched to nftables leaves the
+     * DOCKER-USER chain of its previous run after its own chains, where it has no effect.
      *
-     * @param rules as {@code iptables -S FORWARD} shows them
+     * @param rules the output of {@code iptables -S FORWARD}
      */
     static Optional<String> first(String rules) {
         return OF_ENGINE.matcher(rules).results().map(jump -> jump.group(1)).findFirst();
@@ -204,7 +211,7 @@ final class AcceptRules {
         }
     }
 
-    /** Takes away what {@link #holdForwarded} has put in. */
+    /** Removes the rules added by {@link #holdForwarded}. */
     void removeForwarded() {
         for (var variant : variants) {
             for (var chain : List.of(FORWARDED, FORWARD)) {

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The addresses at which clients from outside ask this machine. They are looked up once, when they are first needed. */
+/** The addresses at which external clients reach this host. They are looked up once, on first use. */
 final class AskedAddresses implements Supplier<List<Ipv4Address>> {
     private final List<BridgeRules> bridges;
     private Optional<List<Ipv4Address>> found = Optional.empty();
 
-    /** {@code bridges}: ours, which have an address for each service. */
+    /** {@code bridges} are our bridges, which are excluded because they carry the virtual IPs. */
     AskedAddresses(List<BridgeRules> bridges) {
         this.bridges = bridges;
     }

@@ -7,8 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The part of the kernel that shows the firewall what containers of one network send to each other: without it the answers to a service
- * address would come from a task's. Only our bridges have it switched on, for it would put the machine's virtual machines behind its firewall.
+ * Manages br_netfilter, which passes traffic between containers on one bridge through the firewall. Without it,
+ * responses from a virtual IP would come from the task's address. It is enabled only on our bridges, because enabling
+ * it globally would put the host's virtual machines behind the host's firewall.
  */
 final class BridgeFilter {
     private static final String MODULE = "br_netfilter";
@@ -16,7 +17,7 @@ final class BridgeFilter {
 
     private BridgeFilter() {}
 
-    /** Loads it where nobody has; then it is off for all bridges. */
+    /** Loads the module if it is not loaded yet, and in that case disables it globally. */
     static boolean isThere() {
         if (Files.isDirectory(SETTINGS)) {
             return true;
@@ -48,7 +49,7 @@ final class BridgeFilter {
         }
     }
 
-    /** {@code port}: its directory below the bridge's {@code brif}. */
+    /** {@code port} is the port's directory below the bridge's {@code brif}. */
     static void enableHairpin(HostProgram ip, Path port) throws IOException {
         if (isOff(port.resolve("hairpin_mode"))) {
             ip.doAll(List.of("link set " + port.getFileName() + " type bridge_slave hairpin on"));

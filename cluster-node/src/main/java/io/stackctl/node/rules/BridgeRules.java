@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One network on this node.
+ * The firewall rules for one network on this node.
  *
- * @param name of its bridge
- * @param gateway the bridge's address, on which containers ask for names
- * @param internal its containers reach nothing but each other
- * @param joined addresses of containers here that are no tasks: they ask the engine for names, and it asks whom the machine asks
- * @param services service address to the addresses of the tasks behind it, on whatever node; none: it refuses at once
- * @param starting the exceptions to that refusal, by service address
+ * @param name the bridge's name
+ * @param gateway the bridge's address, to which containers send DNS queries
+ * @param internal whether containers can reach only each other
+ * @param joined the address range of local standalone containers; they query the engine's resolver, which forwards to
+ *     the host's resolvers
+ * @param services the task addresses behind each virtual IP, on any node; a virtual IP without tasks rejects
+ *     connections immediately
+ * @param starting the exceptions to that rejection, by virtual IP
  */
 public record BridgeRules(
         String name,
@@ -23,7 +25,7 @@ public record BridgeRules(
         Optional<Subnet> joined,
         Table<Ipv4Address, List<Ipv4Address>> services,
         Table<Ipv4Address, StartingTasks<Ipv4Address>> starting) {
-    /** Without starting tasks. */
+    /** Creates rules without starting tasks. */
     public BridgeRules(
             String name,
             Ipv4Address gateway,
@@ -33,7 +35,7 @@ public record BridgeRules(
         this(name, gateway, internal, joined, services, Table.empty());
     }
 
-    /** Of a network that only tasks can be on. */
+    /** Creates rules for a network that is not attachable. */
     public BridgeRules(
             String name, Ipv4Address gateway, boolean internal, Table<Ipv4Address, List<Ipv4Address>> services) {
         this(name, gateway, internal, Optional.empty(), services);

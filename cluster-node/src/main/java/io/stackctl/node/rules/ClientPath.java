@@ -4,11 +4,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** By what clients from outside are led to the tasks behind published ports. */
+/** How external clients are routed to the tasks behind published ports. */
 public enum ClientPath {
-    /** The kernel: tasks see the client's own address, and the machine's rules for incoming packets are not asked. */
+    /** In the kernel. Tasks see the client's address, and the host's rules for incoming packets are bypassed. */
     NFTABLES,
-    /** The daemon: the machine's own rules decide who may connect. */
+    /** Through the daemon's proxy. The host's rules decide which clients can connect. */
     PROXY;
 
     public static Optional<ClientPath> parse(String text) {

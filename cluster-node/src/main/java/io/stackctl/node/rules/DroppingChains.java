@@ -10,22 +10,25 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /*
- * A packet has to pass every table, and our rule that accepts it stands in that of iptables alone. This follows a first datagram through
- * the others. A rule counts when it asks for nothing but what is known of that datagram: so bans of single addresses raise no alarm,
- * and a chain that accepts by interface or sender before it drops the rest is named as one that may drop.
+ * A packet must pass every table, and our accept rule is only in the iptables table. This class traces a first datagram
+ * through the other tables. A rule counts only if all its conditions are known for that datagram. Bans of single
+ * addresses therefore raise no alarm, while a chain that accepts by interface or sender and drops the rest is reported
+ * as possibly dropping.
  */
-/** Chains of others that may drop what containers ask the resolver, or what other nodes send through the tunnel. */
+/** Finds third-party chains that may drop containers' DNS queries or tunnel traffic from other nodes. */
 final class DroppingChains {
-    /** Has the rule of {@link AcceptRules}. */
+    /** Skipped because it contains the rule from {@link AcceptRules}. */
     private static final String IPTABLES = "ip filter";
 
-    /** The engine puts its bridges into a zone that accepts, and the tunnel is tried out with real packets. */
+    /**
+     * Skipped because the engine puts its bridges into an accepting zone, and the tunnel is tested with real packets.
+     */
     private static final String FIREWALLD = "inet firewalld";
 
     private static final Pattern PORTS = Pattern.compile("\\b(?:udp|th) dport (\\{[^}]*}|[\\d-]+)");
     private static final Pattern RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?");
 
-    /** What holds for each first datagram, and what decides nothing. */
+    /** Conditions that match every first datagram, and statements that do not affect the verdict. */
     private static final Pattern ALWAYS = Pattern.compile(String.join(
             "|",
             "(comment|prefix) \"[^\"]*\"",
@@ -49,7 +52,7 @@ final class DroppingChains {
         this.port = port;
     }
 
-    /** One line for the user each. {@code ruleset}: all tables, as {@code nft} shows them. */
+    /** Returns one user-facing line per chain. {@code ruleset} is the {@code nft} listing of all tables. */
     static List<String> in(String ruleset, int resolverPort, Optional<Integer> tunnelPort) {
         var found = new ArrayList<String>();
         var tables = IncomingFilter.tables(ruleset, "ip");
@@ -65,7 +68,7 @@ final class DroppingChains {
                         .filter(port -> new DroppingChains(chains, port).drops(chain))
                         .ifPresent(port -> lost.add("the tunnel (UDP port " + port + ")"));
                 if (!lost.isEmpty()) {
-                    found.add("chain %s of table %s may drop what comes to %s"
+                    found.add("chain %s of table %s may drop traffic to %s"
                             .formatted(chain, table, String.join(" and ", lost)));
                 }
             }
@@ -95,7 +98,7 @@ final class DroppingChains {
                 .orElse(Verdict.NONE);
     }
 
-    /** Whoever names the port or the mark has thought of us, whatever else the rule asks for. */
+    /** A rule that names our port or mark is assumed to be meant for our traffic, whatever its other conditions. */
     private Verdict verdict(String rule) {
         boolean named = namesPort(rule) || rule.contains(ConnectionMark.text(ConnectionMark.OURS));
         if (rule.equals("accept") || (named && rule.endsWith(" accept"))) {

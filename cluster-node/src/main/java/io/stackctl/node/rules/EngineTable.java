@@ -8,8 +8,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The table of an engine that keeps its firewall in nftables. Nobody can add a rule that counts there: what another table accepts it still
- * drops. It lets packets pass with the mark that its operator has named, with {@code dockerd --bridge-accept-fwmark}.
+ * Inspects the table of an engine that uses the nftables firewall backend. That table drops packets even if another
+ * table accepts them, so adding a rule does not help. It accepts only the mark that the operator sets with {@code
+ * dockerd --bridge-accept-fwmark}.
  */
 final class EngineTable {
     private static final String NAME = "docker-bridges";
@@ -25,17 +26,17 @@ final class EngineTable {
         this.nft = nft;
     }
 
-    /** Empty where there is none: the engine has chains of iptables, or no firewall. */
+    /** Returns empty if there is no such table, because the engine uses iptables or has no firewall. */
     Optional<Forwarding> forwarding() throws IOException {
         try {
-            // To list the names of all tables, the program reads everything that is in them.
+            // Lists the table by name, because listing all tables makes nft read their full contents.
             return Optional.of(in(nft.run("", "--terse", "--stateless", "list", "table", "ip", NAME)));
         } catch (HostProgram.Refusal none) {
             return Optional.empty();
         }
     }
 
-    /** {@code table}: as {@code nft list table} shows it. */
+    /** {@code table} is the output of {@code nft list table}. */
     static Forwarding in(String table) {
         return ACCEPTED.matcher(table).results().anyMatch(EngineTable::matchesOurMark)
                 ? Forwarding.MARKED

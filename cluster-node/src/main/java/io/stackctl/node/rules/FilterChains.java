@@ -10,18 +10,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** The rules of the machine's filter table, by chain. */
+/** The rules of the host's filter table, by chain. */
 final class FilterChains {
     private static final Pattern RULE = Pattern.compile("(?m)^-A (\\S+) ?(.*)$");
     private static final Pattern COMMENT = Pattern.compile("-m comment --comment (\"[^\"]*\"|\\S+) ");
 
-    /** A rule that picks out neither sender nor port, and where it leads. */
+    /** Matches a rule that selects neither a sender nor a port, and captures its target. */
     private static final Pattern FOR_ALL = Pattern.compile(
             "(?:(?:! )?-i \\S+ |-[pm] (?:tcp|udp) |-m (?:state --|conntrack --ct)state \\S*NEW\\S* )*-[jg] (\\S+).*");
 
     private final Map<String, List<String>> chains = new HashMap<>();
 
-    /** {@code listed}: as {@code iptables -S} shows them. */
+    /** {@code listed} is the output of {@code iptables -S}. */
     FilterChains(String listed) {
         RULE.matcher(listed)
                 .results()
@@ -33,7 +33,10 @@ final class FilterChains {
         return chains.getOrDefault(chain, List.of());
     }
 
-    /** The number, from 1, of the first rule before that one which refuses whoever is left, itself or in a chain that it leads to. */
+    /**
+     * Returns the 1-based number of the first rule ahead of {@code before} that rejects all remaining traffic, directly
+     * or in a chain that it jumps to.
+     */
     OptionalInt barrier(String chain, String before) {
         var rules = rules(chain);
         var seen = new HashSet<String>();
@@ -51,7 +54,7 @@ final class FilterChains {
         if (target.equals("DROP") || target.equals("REJECT")) {
             return true;
         }
-        // A chain that sends some back picks out the others.
+        // A chain that returns for some packets is selective about the rest.
         return seen.add(target)
                 && rules(target).stream()
                         .takeWhile(next -> !next.endsWith("-j RETURN"))

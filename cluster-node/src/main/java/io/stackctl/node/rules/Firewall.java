@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Everything by which the node has the kernel lead connections to tasks: a table of its own, the service addresses on its bridges, and
- * two rules in the chains of others. Nothing of it is there where the machine lacks what it takes.
+ * Manages everything the kernel needs to route connections to tasks: the node's nftables table, the virtual IPs on its
+ * bridges, and two rules in other chains. Installs nothing if the host lacks the prerequisites.
  */
 public final class Firewall {
     private static final Logger LOG = LoggerFactory.getLogger(Firewall.class);
@@ -55,12 +55,12 @@ public final class Firewall {
         this.wanted = wanted;
     }
 
-    /** Of a node that leaves the machine's firewall alone, as if there were none. */
+    /** Returns a firewall that leaves the host's rules untouched, as if nftables were unavailable. */
     public static Firewall none() {
         return new Firewall("", false);
     }
 
-    /** Whether the machine has what it takes. Whoever installs it need not restart the daemon. */
+    /** Whether the host has the prerequisites. They can be installed without restarting the daemon. */
     public synchronized boolean isThere() {
         if (wanted && parts.isEmpty()) {
             parts = find();
@@ -72,10 +72,10 @@ public final class Firewall {
         var nft = HostProgram.find("nft");
         var ip = HostProgram.find("ip");
         if (nft.isEmpty() || ip.isEmpty()) {
-            return without("it lacks " + (nft.isEmpty() ? "nft" : "ip"));
+            return without((nft.isEmpty() ? "nft" : "ip") + " is not installed");
         }
         if (!BridgeFilter.isThere()) {
-            return without("its kernel has no br_netfilter");
+            return without("the kernel has no br_netfilter module");
         }
         IntUnaryOperator start = size -> ThreadLocalRandom.current().nextInt(size);
         var table = new KernelTable(nft.get(), name, Tunnels.TRANSIT, start);
@@ -96,13 +96,13 @@ public final class Firewall {
 
     private Optional<Parts> without(String reason) {
         if (!reason.equals(obstacle)) {
-            LOG.warn("this machine leads no connections to tasks by nftables: {}", reason);
+            LOG.warn("this host cannot route connections to tasks with nftables: {}", reason);
             obstacle = reason;
         }
         return Optional.empty();
     }
 
-    /** Which connections from outside can pass the engine's firewall to a task. */
+    /** Returns which external connections the engine's firewall allows through to a task. */
     public synchronized Forwarding forwarding() {
         if (forwarding.isEmpty() && isThere()) {
             forwarding = Optional.of(accept(parts.orElseThrow(), Optional.empty()));
@@ -114,10 +114,9 @@ public final class Firewall {
         var now = new ForwardingLook(() -> forwarding(own), ForwardingLook.PAUSE).look(known);
         if (now == Forwarding.NONE && !known.equals(Optional.of(now))) {
             LOG.info(
-                    "the engine's firewall lets the kernel lead no connection to its containers: the daemon passes on what comes to"
-                            + " published ports");
+                    "the engine's firewall blocks kernel routing to its containers; the daemon now proxies published ports");
         } else if (now != Forwarding.NONE && known.equals(Optional.of(Forwarding.NONE))) {
-            LOG.info("the engine's firewall lets the kernel lead connections to its containers again");
+            LOG.info("the engine's firewall allows kernel routing to its containers again");
         }
         return now;
     }
@@ -131,7 +130,7 @@ public final class Firewall {
         }
     }
 
-    /** When this returns, new connections go by these rules. */
+    /** Applies the rules. When this returns, new connections use them. */
     public synchronized void follow(NodeRules rules) throws IOException {
         if (!isThere()) {
             return;
@@ -153,7 +152,7 @@ public final class Firewall {
         stale = false;
     }
 
-    /** Whether the kernel has not taken the rules or service addresses that it was given last: connections may still go by older ones. */
+    /** Whether the latest rules or virtual IPs failed to apply, so that connections may still use older rules. */
     public synchronized boolean isStale() {
         return stale || parts.filter(own -> own.ipv6().isStale()).isPresent();
     }
@@ -166,14 +165,14 @@ public final class Firewall {
     }
 
     /**
-     * Ends the connections that these addresses answered: what a client sends next begins anew, at a task that does not know it and says
-     * so. Returns at once, for it may take a while; see {@link #awaitEnd}.
+     * Resets the connections that these addresses served: a client's next packet is routed afresh, to a task that does
+     * not know the connection and resets it. Runs in the background because it can be slow; see {@link #awaitEnd}.
      */
     public void end(Collection<Ipv4Address> gone) {
         endAnsweredBy(gone.stream().map(Inet::of));
     }
 
-    /** The same for addresses of IPv6. */
+    /** {@link #end} for IPv6 addresses. */
     public void endIpv6(Collection<Ipv6Address> gone) {
         endAnsweredBy(gone.stream().map(Inet::of));
     }
@@ -184,12 +183,15 @@ public final class Firewall {
         }
     }
 
-    /** Waits for {@link #end} of those addresses that another task has got: its first connections would be ended with the old ones. */
+    /**
+     * Waits for {@link #end} to finish for addresses that were reassigned, so that the new task's first connections are
+     * not reset with the old ones.
+     */
     public void awaitEnd(Predicate<InetAddress> givenAgain) {
         connections.awaitEnd(givenAgain);
     }
 
-    /** {@code real}: hardware addresses of the containers here that are no tasks. */
+    /** {@code real} holds the MAC addresses of local standalone containers. */
     public synchronized void join(Map<Ipv4Address, String> real) throws IOException {
         if (isThere()) {
             parts.orElseThrow().frames().hold(real);
@@ -197,8 +199,9 @@ public final class Firewall {
     }
 
     /**
-     * Puts back what others have taken away; service addresses come with the next {@link #follow(NodeRules)}. That takes several programs, and
-     * seconds while an engine changes its own rules: changes are followed meanwhile.
+     * Restores rules that other programs have removed; virtual IPs are restored by the next {@link #follow(NodeRules)}.
+     * This spawns several processes and can take seconds while the engine changes its own rules, so it does not block
+     * updates.
      */
     public void check() throws IOException {
         var own = inUse();
@@ -213,7 +216,7 @@ public final class Firewall {
         }
     }
 
-    /** Reads all rules of the machine; no change waits for that. The ports are of UDP. */
+    /** Reads all of the host's rules without blocking updates. Both ports are UDP ports. */
     public FirewallFaults faults(int resolverPort, Optional<Integer> tunnelPort) {
         var own = inUse();
         var nft = HostProgram.find("nft");
@@ -226,7 +229,7 @@ public final class Firewall {
                     own.get().table().closeWait(),
                     ConnectionTable.refusal());
         } catch (IOException unreadable) {
-            LOG.warn("the machine's firewall cannot be read: {}", unreadable.getMessage());
+            LOG.warn("cannot read the host's firewall rules: {}", unreadable.getMessage());
             return FirewallFaults.NONE;
         }
     }
@@ -235,7 +238,7 @@ public final class Firewall {
         return first ? Optional.empty() : parts;
     }
 
-    /** The node is in no cluster any more. What other daemons of this machine need stays. */
+    /** Removes the rules when the node leaves the cluster. Keeps the rules that other daemons on this host need. */
     public synchronized void remove() throws IOException {
         if (isThere()) {
             var own = parts.orElseThrow();
@@ -252,7 +255,7 @@ public final class Firewall {
         }
     }
 
-    /** The daemon ends. All rules stay, and connections go on by them. */
+    /** Called on daemon shutdown. All rules stay in place and keep routing connections. */
     public void release() {
         connections.release();
     }

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What only the machine's operator can mend in its firewall.
+ * Firewall problems that only the host's operator can fix.
  *
- * @param dropping chains of others that may drop what is for the resolver or the tunnel, one line for the user each
- * @param closeWait after which the kernel forgets a connection that one side has closed; empty where our own rules say when
- * @param connectionsRefused why the kernel does not let the daemon at the connections that it remembers
+ * @param dropping third-party chains that may drop DNS or tunnel traffic, one user-facing line each
+ * @param closeWait the kernel's timeout for half-closed connections; empty if our own rules set the timeout
+ * @param connectionsRefused why the kernel denies the daemon access to the connection tracking table
  */
 public record FirewallFaults(List<String> dropping, Optional<Duration> closeWait, Optional<String> connectionsRefused) {
     public static final FirewallFaults NONE = new FirewallFaults(List.of(), Optional.empty(), Optional.empty());
 
-    /** What lets everything of ours pass such a chain. */
+    /** The rule that lets all our traffic through such a chain. */
     public static final String ACCEPT_RULE = "ct mark and %s == %s accept"
             .formatted(ConnectionMark.text(ConnectionMark.MASK), ConnectionMark.text(ConnectionMark.OURS));
 

@@ -1,11 +1,11 @@
 package io.stackctl.node.rules;
 
-/** What the engine's own firewall lets pass of the connections that the node's table leads from one network to another. */
+/** Which connections the engine's firewall allows when the node's table routes them between networks. */
 public enum Forwarding {
-    /** All of them. */
+    /** All connections. */
     ALL,
-    /** Those whose packets have our mark, and none into a network that is internal. */
+    /** Only packets with our mark, and none into an internal network. */
     MARKED,
-    /** None: only this machine itself reaches its containers, so a program on it has to pass everything on. */
+    /** None. Only the host itself can reach its containers, so all traffic must be proxied. */
     NONE
 }

@@ -6,19 +6,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Finds out what the engine's firewall lets pass. An engine that makes a network takes its rules away for a moment and puts them back: that it
- * lets nothing pass any more is believed only when it stays so.
+ * Detects what the engine's firewall allows. The engine briefly removes its rules while it creates a network, so {@code
+ * NONE} is trusted only if it persists.
  */
 record ForwardingLook(Supplier<Forwarding> rules, Duration pause) {
-    /** Each rule that an engine puts back is a program that it starts, which a busy machine may take long for. */
+    /** The engine spawns a process for each rule that it restores, which can be slow on a busy host. */
     static final Duration PAUSE = Duration.ofMillis(250);
 
     private static final int LOOKS = 8;
 
-    /** Of a daemon that has just started, on a machine whose engine may have no firewall at all. */
+    /** Fewer checks at daemon startup, because the engine may have no firewall at all. */
     private static final int FIRST_LOOKS = 3;
 
-    /** {@code before}: what was found last. */
+    /** {@code before} is the previous result. */
     Forwarding look(Optional<Forwarding> before) {
         int most = before.isPresent() ? LOOKS : FIRST_LOOKS;
         var now = rules.get();

@@ -3,7 +3,7 @@ package io.stackctl.node.rules;
 import io.stackctl.spec.Subnet;
 import java.util.Comparator;
 
-/** A network of containers on this node: the interface that leads to them, and their addresses. */
+/** A container network on this node: its interface and its subnet. */
 public record GuestNetwork(String device, Subnet subnet) implements Comparable<GuestNetwork> {
     private static final Comparator<GuestNetwork> ORDER =
             Comparator.comparing(GuestNetwork::device).thenComparing(GuestNetwork::subnet);

@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the networks that engines have made on this machine, by the names that they give to bridges. */
+/** Finds the networks that engines have created on this host, by their bridge names. */
 public final class GuestNetworks {
-    /** A bridge that an operator made may be the machine's own way to the others. */
+    /** Excludes bridges created by an operator, which may be the host's uplink to other nodes. */
     private static final Pattern OF_ENGINE = Pattern.compile("docker\\d+|br-[0-9a-f]{12}");
 
     private static final int SINGLE = 32;
@@ -30,7 +30,10 @@ public final class GuestNetworks {
     private SortedSet<String> bridges = Collections.emptySortedSet();
     private SortedSet<GuestNetwork> known = Collections.emptySortedSet();
 
-    /** Those that are there. Among the interfaces of very many containers, only the names are looked at while they are the same. */
+    /**
+     * Returns the current networks. A host can have very many interfaces, so addresses are read only when the bridge
+     * names change.
+     */
     public SortedSet<GuestNetwork> now() {
         var names = names();
         if (!names.equals(bridges)) {
@@ -40,7 +43,7 @@ public final class GuestNetworks {
         return known;
     }
 
-    /** The next answer is from the machine's own: a bridge may have got its address after its name was seen. */
+    /** Discards the cached result, because a bridge may have received its address after its name was seen. */
     public void lookAgain() {
         bridges = Collections.emptySortedSet();
     }

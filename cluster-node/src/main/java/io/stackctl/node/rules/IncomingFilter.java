@@ -11,16 +11,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /*
- * What the table leads to tasks never passes the machine's rules for incoming packets. So a machine whose operator has such rules would
- * be more open than it says.
+ * Traffic that our table routes to tasks bypasses the host's rules for incoming packets. A host with such rules would
+ * therefore be more exposed than its operator expects.
  */
-/** Whether the machine may refuse connections that come in, by whatever rules. */
+/** Detects whether the host has any rules that may reject incoming connections. */
 public final class IncomingFilter {
     private static final Pattern TABLE = Pattern.compile("(?m)^table (ip|ip6|inet) (\\S+) \\{");
-    /** Of a table; what is in it is indented. */
+    /** The end of a table. The table's contents are indented. */
     private static final Pattern END = Pattern.compile("(?m)^}$");
 
-    /** There is no such set in a rule: nft 1.0.0 leaves out what is in them as well, which may be where a packet goes. */
+    /**
+     * An empty set cannot occur in a real rule: with --terse, nft 1.0.0 also omits the contents of inline sets, which
+     * may include jump targets.
+     */
     private static final Pattern EMPTIED = Pattern.compile("\\{ *}");
 
     private static final Pattern CHAIN = Pattern.compile("^\\s*chain (\\S+) \\{$");
@@ -28,7 +31,7 @@ public final class IncomingFilter {
     private static final Pattern REFUSAL =
             Pattern.compile("\\b(drop|reject|queue)\\b|xt target \"(REJECT|DROP|NFQUEUE|TARPIT)");
 
-    /** Refuses nothing that is new. */
+    /** Matches rules that never reject a new connection. */
     private static final Pattern OF_OLD = Pattern.compile("ct state (\"?invalid\"?)\\s|ctstate INVALID");
 
     private static final Pattern LEGACY = Pattern.compile("^-A (\\S+) (.*?)-j (\\S+)(.*)$");
@@ -37,8 +40,8 @@ public final class IncomingFilter {
     private IncomingFilter() {}
 
     /**
-     * Where it is, for what comes by IPv4 and by IPv6; empty when the machine takes what comes. What cannot be found out counts as a
-     * filter.
+     * The location of the filter for IPv4 and for IPv6; empty if the host accepts everything. Unreadable rules count as
+     * a filter.
      */
     public record Found(Optional<String> ipv4, Optional<String> ipv6) {}
 
@@ -53,11 +56,11 @@ public final class IncomingFilter {
                     in(rules, "ip").or(() -> inLegacy(AcceptRules.legacy())),
                     in(rules, "ip6").or(() -> inLegacy(AcceptRules.legacyIpv6())));
         } catch (IOException unreadable) {
-            return unknown("it cannot be read: " + unreadable.getMessage());
+            return unknown("cannot read the firewall rules: " + unreadable.getMessage());
         }
     }
 
-    /** Without the sets: those of a large cluster are long, and say nothing about what is refused. */
+    /** Lists the rules without set contents, which are long in a large cluster and irrelevant to what is rejected. */
     static String rules(HostProgram nft) throws IOException {
         var rules = nft.list("--terse", "--stateless", "list", "ruleset");
         return EMPTIED.matcher(rules).find() ? nft.list("--stateless", "list", "ruleset") : rules;
@@ -74,11 +77,11 @@ public final class IncomingFilter {
                             .map(chain -> "chain " + chain + " of iptables-legacy")
                     : Optional.empty();
         } catch (IOException unreadable) {
-            return Optional.of("it cannot be read: " + unreadable.getMessage());
+            return Optional.of("cannot read the firewall rules: " + unreadable.getMessage());
         }
     }
 
-    /** {@code ruleset}: all tables, as {@code nft} shows them. Ours are no filter of the machine's. */
+    /** {@code ruleset} is the {@code nft} listing of all tables. Our own tables do not count as a host filter. */
     static Optional<String> in(String ruleset, String family) {
         return tables(ruleset, family).entrySet().stream()
                 .flatMap(table ->
@@ -86,7 +89,7 @@ public final class IncomingFilter {
                 .findFirst();
     }
 
-    /** The tables of others, by family and name. */
+    /** Returns the third-party tables by family and name. */
     static Map<String, String> tables(String ruleset, String family) {
         var tables = new LinkedHashMap<String, String>();
         for (var text : END.split(ruleset, -1)) {
@@ -100,13 +103,13 @@ public final class IncomingFilter {
         return tables;
     }
 
-    /** The chain by which a table of nftables refuses incoming connections, as {@code nft list table} shows it. */
+    /** Returns the chain that rejects incoming connections, given the output of {@code nft list table}. */
     static Optional<String> in(String table) {
         var chains = chains(table);
         return refusing(hooked(chains), chains);
     }
 
-    /** The lines of each chain, by its name. */
+    /** Returns the lines of each chain by chain name. */
     static Map<String, StringBuilder> chains(String table) {
         var chains = new LinkedHashMap<String, StringBuilder>();
         var current = new StringBuilder();
@@ -121,7 +124,7 @@ public final class IncomingFilter {
         return chains;
     }
 
-    /** The chains with which incoming packets begin. */
+    /** Returns the chains attached to the input hook. */
     static List<String> hooked(Map<String, StringBuilder> chains) {
         return chains.entrySet().stream()
                 .filter(chain -> chain.getValue().toString().contains("hook input"))
@@ -148,7 +151,7 @@ public final class IncomingFilter {
         return Optional.empty();
     }
 
-    /** The same of {@code iptables -S}. */
+    /** Returns the chain that rejects incoming connections, given the output of {@code iptables -S}. */
     static Optional<String> inLegacy(String rules) {
         if (LEGACY_POLICY.matcher(rules).find()) {
             return Optional.of("INPUT");

@@ -11,10 +11,10 @@ import java.util.SortedMap;
 /**
  * A network with IPv6 addresses on this node.
  *
- * @param name of its bridge
- * @param internal its containers reach nothing but each other
- * @param services service address to the addresses of the tasks behind it; none: it refuses at once
- * @param starting the exceptions to that refusal, by service address
+ * @param name the bridge's name
+ * @param internal whether containers can reach only each other
+ * @param services the task addresses behind each virtual IP; a virtual IP without tasks rejects connections immediately
+ * @param starting the exceptions to that rejection, by virtual IP
  */
 public record Ipv6Bridge(
         String name,
@@ -22,7 +22,7 @@ public record Ipv6Bridge(
         boolean internal,
         SortedMap<Ipv6Address, List<Ipv6Address>> services,
         Table<Ipv6Address, StartingTasks<Ipv6Address>> starting) {
-    /** Without starting tasks. */
+    /** Creates a bridge without starting tasks. */
     public Ipv6Bridge(
             String name, Ipv6Subnet subnet, boolean internal, SortedMap<Ipv6Address, List<Ipv6Address>> services) {
         this(name, subnet, internal, services, Table.empty());

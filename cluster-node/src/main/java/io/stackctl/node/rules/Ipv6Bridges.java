@@ -17,30 +17,30 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Makes the bridges of this node answer for the IPv6 addresses of services, as {@link ServiceBridges} does for the others. */
+/** Assigns IPv6 virtual IPs to this node's bridges, as {@link ServiceBridges} does for IPv4. */
 final class Ipv6Bridges {
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
-    /** In lines of {@code ip -oneline address show}: an address that stands for itself. */
+    /** Matches a single-host address in the output of {@code ip -oneline address show}. */
     private static final Pattern SINGLE = Pattern.compile("(?m)^\\d+: (\\S+)\\s+inet6 (\\S+)/128\\s");
 
     private final HostProgram ip;
     private final Map<String, Known> known = new HashMap<>();
 
-    /** What a bridge has; one that was made anew has another number. */
+    /** The addresses of a bridge. A recreated bridge has a different interface index. */
     private record Known(String number, SortedSet<Ipv6Address> services) {}
 
     Ipv6Bridges(HostProgram ip) {
         this.ip = ip;
     }
 
-    /** Puts back what others have taken away: an engine that starts removes the addresses that it does not know. */
+    /** Restores removed addresses. When the engine starts, it removes addresses that it does not know. */
     void restore(List<Ipv6Bridge> bridges) throws IOException {
         known.clear();
         follow(bridges);
     }
 
-    /** A bridge that the engine has not made yet is left out: whoever makes it calls this again. */
+    /** Skips bridges that the engine has not created yet. The code that creates a bridge calls this again. */
     void follow(List<Ipv6Bridge> bridges) throws IOException {
         var lines = new ArrayList<String>();
         var next = new HashMap<String, Known>();
@@ -68,7 +68,8 @@ final class Ipv6Bridges {
                 (Collection<Ipv6Address>) bridge.services().keySet());
         for (var address : wanted) {
             if (!there.contains(address)) {
-                // Every node has it: nobody is to look for another who does, or to ask others in its name.
+                // Every node has this address, so skip duplicate address detection and never use it as a source
+                // address.
                 lines.add("address replace " + address + "/128 dev " + bridge.name()
                         + " valid_lft forever preferred_lft 0 nodad");
             }

@@ -4,13 +4,13 @@ import io.stackctl.node.tunnel.HostProgram;
 import java.io.IOException;
 import java.util.function.IntUnaryOperator;
 
-/** The part of {@link Firewall} for networks that have IPv6 addresses. Without any there is nothing of it. */
+/** The part of {@link Firewall} for networks with IPv6 addresses. Installs nothing if there are no such networks. */
 final class Ipv6Firewall {
     private final Ipv6Table table;
     private final Ipv6Bridges bridges;
     private final AcceptRules accept = AcceptRules.findIpv6();
     private Ipv6Rules before = Ipv6Rules.NONE;
-    /** Whether other firewalls let published connections pass. */
+    /** Whether other firewalls allow connections to published ports. */
     private boolean passes;
 
     Ipv6Firewall(HostProgram nft, HostProgram ip, String table, IntUnaryOperator start) {
@@ -18,7 +18,7 @@ final class Ipv6Firewall {
         this.bridges = new Ipv6Bridges(ip);
     }
 
-    /** When this returns, new connections go by these rules. */
+    /** Applies the rules. When this returns, new connections use them. */
     synchronized void follow(Ipv6Rules rules, MovedConnections connections) throws IOException {
         if (before.bridges().isEmpty() && !rules.bridges().isEmpty()) {
             passes = accept.holdForwarded();
@@ -33,9 +33,9 @@ final class Ipv6Firewall {
         return table.isStale();
     }
 
-    /** Puts back what others have taken away. */
+    /** Restores rules and addresses that other programs have removed. */
     void check() throws IOException {
-        // Not under the lock: the programs may wait for others, and no change is to wait with them.
+        // Runs without the lock: the programs may wait for other processes, and that must not block updates.
         if (isInUse()) {
             table.check();
             restore(accept.holdForwarded());
@@ -58,7 +58,7 @@ final class Ipv6Firewall {
         before = Ipv6Rules.NONE;
     }
 
-    /** Other daemons of this machine may need it. */
+    /** Separate from {@link #remove}, because other daemons on this host may need the accept rules. */
     void removeAccepted() {
         accept.removeForwarded();
     }

@@ -4,14 +4,15 @@ import io.stackctl.spec.Ipv6Address;
 import java.util.List;
 
 /**
- * A published port whose connections by IPv6 the kernel leads to tasks. All others reach the socket that the daemon holds.
+ * A published port whose IPv6 connections the kernel routes to tasks. Connections to other ports reach the daemon's
+ * socket.
  *
  * @param protocol {@code tcp} or {@code udp}
- * @param tasks one at least
- * @param elsewhere they are on other nodes, and answer this one instead of the client
+ * @param tasks at least one
+ * @param elsewhere whether the tasks are on other nodes, and so respond to this node instead of the client
  */
 public record Ipv6Port(String protocol, int number, List<Target> tasks, boolean elsewhere) {
-    /** Where a connection goes. */
+    /** The destination of a connection. */
     public record Target(Ipv6Address address, int port) {
         @Override
         public String toString() {

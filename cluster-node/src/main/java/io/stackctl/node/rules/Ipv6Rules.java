@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * All that the node's table for IPv6 must hold.
+ * The desired contents of the node's IPv6 table.
  *
- * @param bridges the cluster's networks on this node that have IPv6 addresses; without any there is no table
- * @param guests interfaces of the engine's networks on this node, ours and others
- * @param tasks addresses of the tasks here
- * @param held published ports whose sockets the daemon has, such as {@code tcp . 80}: containers of internal networks are kept from them
+ * @param bridges the cluster's networks on this node that have IPv6 addresses; if empty, there is no table
+ * @param guests the interfaces of all engine networks on this node, whether or not stackctl manages them
+ * @param tasks the addresses of local tasks
+ * @param held the published ports that the daemon has bound, such as {@code tcp . 80}; containers on internal networks
+ *     cannot reach them
  */
 public record Ipv6Rules(
         List<Ipv6Bridge> bridges,
@@ -34,7 +35,7 @@ public record Ipv6Rules(
         held = Immutable.sorted(held);
     }
 
-    /** The same where published ports are left to their sockets. */
+    /** Returns a copy that leaves published ports to the proxy. */
     Ipv6Rules withoutPorts() {
         return new Ipv6Rules(bridges, guests, List.of(), tasks, held);
     }

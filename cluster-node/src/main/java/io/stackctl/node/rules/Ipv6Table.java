@@ -7,7 +7,7 @@ import java.util.function.IntUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sees to it that the kernel holds the node's table for IPv6, while there are networks that need one. */
+/** Keeps the node's IPv6 table in the kernel up to date while any network needs it. */
 final class Ipv6Table {
     private static final Logger LOG = LoggerFactory.getLogger(Ipv6Table.class);
 
@@ -22,8 +22,8 @@ final class Ipv6Table {
     private Optional<Ruleset> held = Optional.empty();
 
     /**
-     * @param table its name
-     * @param start with which of so many targets a new rule begins
+     * @param table the table's name
+     * @param start picks the first target of a new rule, given the number of targets
      */
     Ipv6Table(HostProgram nft, String table, IntUnaryOperator start) {
         this.nft = nft;
@@ -32,7 +32,7 @@ final class Ipv6Table {
         this.look = new TableLook(nft, Ipv6Text.FAMILY, table);
     }
 
-    /** When this returns, new connections go by these rules. */
+    /** Applies the rules. When this returns, new connections use them. */
     synchronized void hold(Ipv6Rules rules) throws IOException {
         if (held.isPresent() && rules.equals(wanted)) {
             return;
@@ -55,18 +55,21 @@ final class Ipv6Table {
         stale = false;
     }
 
-    /** Whether the kernel has taken older rules, and refuses the newest. One that never took any leads nobody astray. */
+    /**
+     * Whether the kernel has older rules and rejects the newest. A kernel that never accepted any rules cannot misroute
+     * traffic.
+     */
     synchronized boolean isStale() {
         return stale;
     }
 
-    /** False when the kernel does not hold what it was told: then the whole table is to be told anew. */
+    /** Returns false if the kernel's table is not as expected, in which case the whole table must be rewritten. */
     private boolean takes(String changes) {
         try {
             nft.change(changes);
             return true;
         } catch (IOException differs) {
-            LOG.debug("the table for IPv6 is made anew: {}", differs.getMessage());
+            LOG.debug("recreating the IPv6 table: {}", differs.getMessage());
             return false;
         }
     }
@@ -85,7 +88,10 @@ final class Ipv6Table {
         }
     }
 
-    /** Puts back what somebody has taken away. For one thread at a time; no change waits for its look. */
+    /**
+     * Restores the table if another program has removed it. Call from one thread at a time; the check does not block
+     * updates.
+     */
     void check() throws IOException {
         if (isHeld() && !look.isWhole()) {
             restore();
@@ -98,13 +104,13 @@ final class Ipv6Table {
 
     private synchronized void restore() throws IOException {
         if (held.isPresent()) {
-            LOG.warn("the table {} for IPv6 was changed by somebody else, and is made anew", table);
+            LOG.warn("another program changed the IPv6 table {}; recreating it", table);
             held = Optional.empty();
             hold(wanted);
         }
     }
 
-    /** Takes the table away, also that of an earlier life of the daemon. */
+    /** Removes the table, including a table left by an earlier run of the daemon. */
     synchronized void remove() throws IOException {
         if (mayBeThere) {
             held = Optional.empty();
@@ -114,12 +120,12 @@ final class Ipv6Table {
         }
     }
 
-    /** A kernel without IPv6 has no such table. */
+    /** Tolerates a kernel without IPv6, which has no such table. */
     static void remove(HostProgram nft, String table) throws IOException {
         try {
             var _ = nft.run(Ruleset.removal(Ipv6Text.FAMILY, table), "-f", "-");
         } catch (HostProgram.Refusal none) {
-            LOG.debug("there are no tables for IPv6: {}", none.getMessage());
+            LOG.debug("IPv6 tables are not available: {}", none.getMessage());
         }
     }
 }

@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /*
- * The hooks are those of the table for IPv4, without what nodes pass on to each other. One is added: engines keep their networks apart by IPv4,
- * and older ones by nothing else. So here the node does it, and what it lets pass gets the mark that other firewalls know.
+ * The hooks match those of the IPv4 table, minus forwarding between nodes, plus one for isolation. Engines isolate
+ * their networks for IPv4, but older engines do not for IPv6. So this table isolates them, and gives allowed traffic
+ * the mark that other firewalls accept.
  */
-/** The table for IPv6 in the words of nftables. */
+/** Renders the IPv6 table in nftables syntax. */
 final class Ipv6Text {
     static final String FAMILY = "ip6";
 
@@ -20,12 +21,13 @@ final class Ipv6Text {
 
     private static final String OURS = ConnectionMark.text(ConnectionMark.OURS);
 
-    /** Of connections within a network. */
+    /** The mark of connections within a network. */
     private static final String WITHIN = ConnectionMark.text(ConnectionMark.OURS | 1);
 
     /**
-     * Of connections to published ports that get the machine's address. Containers make some: to a container, newer engines let nothing pass that
-     * comes from another network. Others go to tasks of other nodes, whose answers have to come back by this one.
+     * The mark of connections to published ports that are masqueraded with the host's address. This covers connections
+     * from containers, because newer engines block traffic to a container from another network, and connections to
+     * tasks on other nodes, whose responses must return through this node.
      */
     private static final String MASKED = ConnectionMark.text(ConnectionMark.OURS | 2);
 
@@ -84,10 +86,10 @@ final class Ipv6Text {
     }
 
     /**
-     * The whole table.
+     * Renders the whole table.
      *
-     * @param table its name
-     * @param patient whether the kernel can have timeouts of single connections
+     * @param table the table's name
+     * @param patient whether the kernel supports per-connection timeouts
      */
     static Ruleset of(String table, Ipv6Rules rules, boolean patient) {
         var text = new Ipv6Text(patient);
@@ -141,7 +143,7 @@ final class Ipv6Text {
         all.forEach(element -> put(set, element, ""));
     }
 
-    /** Names of chains have no colons. */
+    /** Chain names cannot contain colons. */
     private static String chain(Ipv6Address service) {
         return "service-" + service.toString().replace(':', '-');
     }

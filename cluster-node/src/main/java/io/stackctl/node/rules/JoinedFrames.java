@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Leads frames of other nodes to containers that are no tasks, or tasks of the first release. Nodes know the hardware address of everything on a
- * network by its IP address; newer engines give such containers any.
+ * Redirects frames from other nodes to standalone containers and to tasks created by the first release. Nodes derive
+ * every MAC address on a network from the IP address, but newer engines give such containers arbitrary MAC addresses.
  */
 final class JoinedFrames {
     private final HostProgram nft;
@@ -22,7 +22,7 @@ final class JoinedFrames {
         this.table = table;
     }
 
-    /** {@code real}: the hardware address of each container, in any case of letters. */
+    /** {@code real} holds each container's MAC address, in upper or lower case. */
     void hold(Map<Ipv4Address, String> real) throws IOException {
         var wanted = new TreeMap<String, String>();
         real.forEach((address, mac) -> {
@@ -31,11 +31,11 @@ final class JoinedFrames {
                 wanted.put(known, mac);
             }
         });
-        // One that is wanted is written each time, in one step: somebody may have flushed it.
+        // A table that is needed is rewritten atomically every time, in case it was flushed.
         if (removed && wanted.isEmpty()) {
             return;
         }
-        // A table of bridges costs every frame a look, and most machines need none.
+        // A bridge table adds a lookup for every frame, and most hosts do not need it.
         var text = removal(table)
                 + (wanted.isEmpty()
                         ? ""
@@ -53,7 +53,7 @@ final class JoinedFrames {
         try {
             var _ = nft.run(text, "-f", "-");
         } catch (HostProgram.Refusal refusal) {
-            // A kernel that has no such tables has none to take away.
+            // A kernel without bridge tables has nothing to remove.
             if (!wanted.isEmpty()) {
                 throw refusal;
             }

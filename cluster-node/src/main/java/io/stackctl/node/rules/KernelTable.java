@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that the kernel holds the node's table. Each change is one step for all traffic: no packet meets half of it, and
- * established connections go on.
+ * Keeps the node's table in the kernel up to date. Each change is atomic: no packet sees a partial update, and
+ * established connections continue.
  */
 final class KernelTable {
     private static final Logger LOG = LoggerFactory.getLogger(KernelTable.class);
@@ -33,9 +33,9 @@ final class KernelTable {
     private Optional<TableContent> held = Optional.empty();
 
     /**
-     * @param table its name; other daemons of the machine have others
-     * @param transit the interface by which nodes pass on connections
-     * @param start with which of so many targets a new rule begins
+     * @param table the table's name, which is unique among the daemons on this host
+     * @param transit the interface over which nodes forward connections
+     * @param start picks the first target of a new rule, given the number of targets
      */
     KernelTable(HostProgram nft, String table, String transit, IntUnaryOperator start) {
         this.nft = nft;
@@ -45,7 +45,7 @@ final class KernelTable {
         this.look = new TableLook(nft, "ip", table);
     }
 
-    /** Fails where the kernel or the program lacks something that the table needs; nothing is changed. */
+    /** Fails if the kernel or nft lacks a feature that the table needs. Changes nothing. */
     void probe() throws IOException {
         var nodes = new TreeMap<Ipv4Address, Ipv4Address>();
         for (int node = 1; node <= 2; node++) {
@@ -62,12 +62,12 @@ final class KernelTable {
         var _ = nft.run(TableContent.of(table, transit, rules, false).ruleset().whole(start), "-c", "-f", "-");
     }
 
-    /** Whether the kernel has it, maybe from an earlier life of the daemon. */
+    /** Whether the table exists in the kernel, possibly from an earlier run of the daemon. */
     boolean isThere() throws IOException {
         return look.isThere();
     }
 
-    /** When this returns, new connections go by these rules. */
+    /** Applies the rules. When this returns, new connections use them. */
     synchronized void hold(NodeRules rules) throws IOException {
         wanted = Optional.of(rules);
         var next = held.map(known -> known.next(transit, rules))
@@ -84,13 +84,13 @@ final class KernelTable {
         held = Optional.of(replace(rules, next));
     }
 
-    /** False when the kernel does not hold what it was told: then the whole table is to be told anew. */
+    /** Returns false if the kernel's table is not as expected, in which case the whole table must be rewritten. */
     private boolean takes(String changes) {
         try {
             nft.change(changes);
             return true;
         } catch (IOException differs) {
-            LOG.debug("the table is made anew: {}", differs.getMessage());
+            LOG.debug("recreating the nftables table: {}", differs.getMessage());
             return false;
         }
     }
@@ -104,14 +104,16 @@ final class KernelTable {
             if (!patient || !takes(plain.ruleset().whole(start))) {
                 throw failure;
             }
-            LOG.warn("the kernel has no timeouts of single connections: it forgets those that one side has closed after"
-                    + " net.netfilter.nf_conntrack_tcp_timeout_close_wait seconds");
+            LOG.warn("the kernel does not support per-connection timeouts; half-closed connections expire after " + "net.netfilter.nf_conntrack_tcp_timeout_close_wait seconds");
             patient = false;
             return plain;
         }
     }
 
-    /** Puts back what somebody has taken away, such as {@code nft flush ruleset} does. For one thread at a time; no change waits for its look. */
+    /**
+     * Restores the table if it was removed, for example by {@code nft flush ruleset}. Call from one thread at a time;
+     * the check does not block updates.
+     */
     void check() throws IOException {
         if (isHeld() && !look.isWhole()) {
             restore();
@@ -124,15 +126,16 @@ final class KernelTable {
 
     private synchronized void restore() throws IOException {
         if (held.isPresent()) {
-            LOG.warn("the table {} was changed by somebody else, and is made anew", table);
+            LOG.warn("another program changed the nftables table {}; recreating it", table);
             held = Optional.empty();
             hold(wanted.orElseThrow());
         }
     }
 
-    /** After which the kernel forgets a connection that one side has closed; empty where the table says when. */
+    /** Returns the kernel's timeout for half-closed connections, or empty if our table sets the timeout. */
     synchronized Optional<Duration> closeWait() throws IOException {
-        // By lines: the kernel gives a setting only to the first read, and readString begins with one byte.
+        // Read by lines: the kernel returns a setting only to the first read, and readString starts by reading one
+        // byte.
         return patient
                 ? Optional.empty()
                 : Files.readAllLines(CLOSE_WAIT).stream()
@@ -141,7 +144,6 @@ final class KernelTable {
                         .map(Duration::ofSeconds);
     }
 
-    /** Takes the table away. */
     synchronized void remove() throws IOException {
         wanted = Optional.empty();
         held = Optional.empty();

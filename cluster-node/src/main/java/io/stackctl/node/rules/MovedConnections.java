@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Makes what the kernel remembers of connections follow the node's rules. */
+/** Keeps the kernel's connection tracking entries consistent with the node's rules. */
 final class MovedConnections {
     private final ConnectionTable atOnce = new ConnectionTable();
-    /** Another one, so that no change waits for those that are forgotten meanwhile. */
+    /** A second instance, so that background deletions do not block updates. */
     private final ConnectionTable meanwhile = new ConnectionTable();
 
     private final EndingConnections ending = new EndingConnections(meanwhile::forget);
     private final ClosingConnections closing =
             new ClosingConnections(meanwhile::forgetClosed, ClosingConnections.PAUSE);
 
-    /** When this returns, no datagram goes to a task that has left. */
+    /** When this returns, no datagram is routed to a task that was removed from the rules. */
     void follow(NodeRules before, NodeRules after) {
         atOnce.forget(StaleConnections.between(before, after));
         ending.add(StaleConnections.leftWithProxy(before, after, new AskedAddresses(after.bridges())));
@@ -31,17 +31,17 @@ final class MovedConnections {
         leave(UnledTasks.between(before, after));
     }
 
-    /** Most of them before the node confirms, for then the task may be stopped at once. */
+    /** Deletes most entries before the node confirms the revision, because the task may be stopped right after that. */
     private void leave(List<InetAddress> tasks) {
         closing.add(atOnce.forgetClosed(Set.copyOf(tasks)));
     }
 
-    /** There was no table before these rules. */
+    /** Called for the first rules, when there was no table before. */
     void begin(NodeRules rules) {
         ending.add(StaleConnections.askedBefore(rules));
     }
 
-    /** Returns at once. */
+    /** Deletes the entries in the background. */
     void end(List<InetAddress> gone) {
         ending.add(gone.stream().map(Connections::answeredBy).toList());
     }

@@ -7,14 +7,15 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * All that the node's table must hold.
+ * The desired contents of the node's table.
  *
- * @param ways empty on a node that no other passes anything on to
- * @param guests the engine's networks on this node, ours and others
+ * @param ways empty if no other node forwards traffic to this node
+ * @param guests all engine networks on this node, whether or not stackctl manages them
  * @param bridges the cluster's networks on this node
- * @param resolver the port on which the resolver listens, to which port 53 of each gateway leads; 0 when it listens there itself
- * @param tasks addresses of the tasks here
- * @param marked whether the engine lets pass what is marked as ours, and nothing else
+ * @param resolver the resolver's port, to which port 53 of each gateway is redirected; 0 if the resolver listens on
+ *     port 53 itself
+ * @param tasks the addresses of local tasks
+ * @param marked whether the engine allows only packets with our mark
  */
 public record NodeRules(
         Optional<NodeWays> ways,
@@ -31,7 +32,7 @@ public record NodeRules(
         tasks = Immutable.sorted(tasks);
     }
 
-    /** Beside an engine that has been told by a rule. */
+    /** Creates rules for an engine whose firewall has our accept rule. */
     public NodeRules(
             Optional<NodeWays> ways,
             SortedSet<GuestNetwork> guests,

@@ -9,13 +9,13 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * The ways between this node and the others.
+ * The network paths between this node and the other nodes.
  *
- * @param port UDP port on which every node takes packets of other nodes' containers
- * @param own this node's address on the transit, by which others pass on what comes to published ports
- * @param nodes all nodes, this one too: address on the transit to the one from which their packets come
- * @param wireguardPort UDP port on which every node takes the packets of encrypted networks
- * @param encrypted numbers of the tunnels whose packets come by WireGuard, or are not genuine
+ * @param port the UDP port on which every node receives overlay traffic
+ * @param own this node's transit address, to which other nodes forward connections to published ports
+ * @param nodes the source address of each node's packets by transit address, including this node
+ * @param wireguardPort the UDP port on which every node receives traffic of encrypted networks
+ * @param encrypted the VXLAN IDs whose packets are genuine only if they arrive through WireGuard
  */
 public record NodeWays(
         int port,
@@ -23,7 +23,7 @@ public record NodeWays(
         SortedMap<Ipv4Address, Ipv4Address> nodes,
         int wireguardPort,
         SortedSet<Integer> encrypted) {
-    /** Without encrypted networks. */
+    /** Creates paths without encrypted networks. */
     public NodeWays(int port, Ipv4Address own, SortedMap<Ipv4Address, Ipv4Address> nodes) {
         this(port, own, nodes, ClusterSettings.WIREGUARD_PORT, Collections.emptySortedSet());
     }

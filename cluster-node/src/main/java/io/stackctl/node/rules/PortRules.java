@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One published port.
+ * The firewall rules for one published port.
  *
  * @param protocol {@code tcp} or {@code udp}
- * @param host the only address of this node on which it is open; empty means all
- * @param held whether the daemon has its socket; where somebody else has it, the port stays theirs
- * @param asked where connections go that clients make to this node: tasks here, and other nodes once for each task there. None: they
- *     reach the held socket
- * @param transit the port of this node's address on the transit where others pass on connections
- * @param passed where connections go that other nodes pass on: tasks here, or other nodes as in {@code asked}
- * @param waiting service addresses, each with a port: while they lead to no task, the held socket has their connections
+ * @param host the only local address on which the port is open; empty means all addresses
+ * @param held whether the daemon has bound the port; if another process has, its traffic is left alone
+ * @param asked the targets for client connections to this node: local tasks, and other nodes once per task. If empty,
+ *     connections reach the daemon's socket
+ * @param transit the port on this node's transit address to which other nodes forward connections
+ * @param passed the targets for connections that other nodes forward: local tasks, or other nodes as in {@code asked}
+ * @param waiting virtual IPs, each with a port, whose connections the daemon's socket holds while they have no task
  */
 public record PortRules(
         String protocol,
@@ -31,7 +31,7 @@ public record PortRules(
         waiting = held ? List.copyOf(waiting) : List.of();
     }
 
-    /** Of a service whose own addresses refuse connections while no task serves. */
+    /** Creates rules for a service whose virtual IPs reject connections while no task is serving. */
     public PortRules(
             String protocol,
             Optional<Ipv4Address> host,

@@ -13,13 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The content of one table of nftables, in parts that can be changed alone: what a change costs follows the change.
+ * The contents of one nftables table, split into parts that can be updated separately so that an update's cost is
+ * proportional to its size.
  *
  * @param family {@code ip} or {@code ip6}
- * @param table its name
- * @param frame hooks, and the declarations of the sets below; a change of it replaces the whole table
- * @param spreads one chain each, by name
- * @param elements of the sets and maps by their names; the value of a map's element, or nothing
+ * @param table the table's name
+ * @param frame the hooks and set declarations; changing them replaces the whole table
+ * @param spreads the load balancing rules, one chain each, by chain name
+ * @param elements the elements of each set and map by name; each has its map value, or an empty string in a set
  */
 record Ruleset(
         String family,
@@ -30,7 +31,7 @@ record Ruleset(
     private static final Pattern CHAIN = Pattern.compile("(?m)^\\s*chain (\\S+) \\{");
     private static final Pattern SET = Pattern.compile("(?m)^\\s*(set|map) (\\S+) \\{");
 
-    /** Of a table for IPv4. */
+    /** Creates an IPv4 ruleset. */
     Ruleset(
             String table,
             String frame,
@@ -43,12 +44,12 @@ record Ruleset(
         elements = Immutable.sorted((Map<String, Table<String, String>>) elements);
     }
 
-    /** Replaces whatever the table held, in one step; {@code start}: see {@link Spread#text}. */
+    /** Returns a script that atomically replaces the table. For {@code start}, see {@link Spread#text}. */
     String whole(IntUnaryOperator start) {
         return removal(family, table) + declared() + content(start);
     }
 
-    /** The same without deleting the table, which has these chains now. */
+    /** Like {@link #whole}, but keeps the table itself. {@code there} lists its current chains. */
     String refill(List<String> there, IntUnaryOperator start) {
         var text = new StringBuilder("flush table " + name() + "\n").append(declared());
         SET.matcher(frame)
@@ -61,7 +62,7 @@ record Ruleset(
         return text.append(content(start)).toString();
     }
 
-    /** The names of those that a text of nftables declares. */
+    /** Returns the names of the chains declared in nftables text. */
     static List<String> chains(String text) {
         return CHAIN.matcher(text).results().map(chain -> chain.group(1)).toList();
     }
@@ -85,7 +86,7 @@ record Ruleset(
         return family + " " + table;
     }
 
-    /** Takes a table for IPv4 away, also where there is none. */
+    /** Returns a script that removes an IPv4 table and succeeds even if the table does not exist. */
     static String removal(String table) {
         return removal("ip", table);
     }
@@ -94,7 +95,7 @@ record Ruleset(
         return "table %1$s %2$s\ndelete table %1$s %2$s\n".formatted(family, table);
     }
 
-    /** What leads here from what the kernel holds, in one step; empty when that is the same. */
+    /** Returns a script that atomically turns {@code before} into this ruleset; empty if they are equal. */
     String since(Ruleset before, IntUnaryOperator start) {
         if (!table.equals(before.table) || !frame.equals(before.frame)) {
             return whole(start);

@@ -19,27 +19,27 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Makes the bridges of this node answer for service addresses: each has those of its network as its own, so that whoever asks for one
- * finds this node, and the table leads on from here.
+ * Assigns each network's virtual IPs to its bridge, so that traffic to a virtual IP reaches this node, where the table
+ * routes it to a task.
  */
 final class ServiceBridges {
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
-    /** In lines of {@code ip -oneline address show}: an address that stands for itself. */
+    /** Matches a single-host address in the output of {@code ip -oneline address show}. */
     private static final Pattern SINGLE =
             Pattern.compile("(?m)^\\d+: (\\S+)\\s+inet (\\d+\\.\\d+\\.\\d+\\.\\d+)(?:/32)?\\s");
 
     private final HostProgram ip;
     private final Map<String, Known> known = new HashMap<>();
 
-    /** What a bridge has; one that was made anew has another number. */
+    /** The state of a bridge. A recreated bridge has a different interface index. */
     private record Known(String number, Table<Ipv4Address, List<Ipv4Address>> services, SortedSet<String> ports) {}
 
     ServiceBridges(HostProgram ip) {
         this.ip = ip;
     }
 
-    /** A bridge that the engine has not made yet is left out: whoever makes it calls this again. */
+    /** Skips bridges that the engine has not created yet. The code that creates a bridge calls this again. */
     synchronized void follow(List<BridgeRules> bridges) throws IOException {
         var lines = new ArrayList<String>();
         var next = new HashMap<String, Known>();
@@ -55,10 +55,11 @@ final class ServiceBridges {
         known.putAll(next);
     }
 
-    /** Finds the bridges from which others have taken addresses away: the next {@link #follow} puts them back. */
+    /** Finds bridges that have lost addresses, so that the next {@link #follow} restores them. */
     void check() throws IOException {
         if (hasAddresses()) {
-            // Not under the lock, so that no change waits. One that comes meanwhile only has its bridge read again.
+            // Runs without the lock so that updates are not blocked. A concurrent update only causes its bridge to be
+            // read again.
             forgetIncomplete(SINGLE.matcher(ip.list("-oneline", "-4", "address", "show"))
                     .results()
                     .map(line -> line.group(1) + " " + line.group(2))
@@ -70,7 +71,7 @@ final class ServiceBridges {
         return known.values().stream().anyMatch(bridge -> !bridge.services().isEmpty());
     }
 
-    /** {@code there}: a bridge's name and an address, each. */
+    /** Each element of {@code there} is a bridge name followed by an address. */
     private synchronized void forgetIncomplete(Set<String> there) {
         known.entrySet()
                 .removeIf(bridge -> !bridge.getValue()
@@ -107,10 +108,11 @@ final class ServiceBridges {
     }
 
     /**
-     * What a task sends to its own service's address may come back to it, by the port of the bridge that it came from.
+     * Enables hairpin mode, because traffic from a task to its own service's virtual IP may return through the same
+     * bridge port.
      *
-     * @param done ports that were seen to; each new one has a name that chance gave it
-     * @return those that are there
+     * @param done the ports already configured; every new port has a random name
+     * @return the current ports
      */
     private SortedSet<String> letTasksReachThemselves(Path bridge, SortedSet<String> done) throws IOException {
         var there = new TreeSet<String>();

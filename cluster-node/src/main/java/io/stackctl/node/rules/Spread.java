@@ -4,24 +4,24 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 
 /**
- * A rule that sends each new connection to the next of its targets.
+ * A rule that distributes new connections over its targets in round-robin order.
  *
- * @param first what it does before, in the words of nftables
- * @param targets one at least, whose texts are words of nftables; one that is there twice gets twice as much
+ * @param first nftables statements that run before the translation
+ * @param targets at least one, each rendered as nftables text; a target listed twice gets twice the share
  */
 record Spread(String first, List<?> targets) {
     Spread {
         targets = List.copyOf(targets);
         if (targets.isEmpty()) {
-            throw new IllegalArgumentException("a connection has to go somewhere");
+            throw new IllegalArgumentException("at least one target is required");
         }
     }
 
     /**
-     * The rule's text.
+     * Renders the rule.
      *
-     * @param start with which of so many targets it begins: the kernel counts from the first again whenever the rule is replaced, and
-     *     the others would get less
+     * @param start picks the first target, given the number of targets; the kernel resets its counter whenever the rule
+     *     is replaced, so a fixed order would favor the first target
      */
     String text(IntUnaryOperator start) {
         int size = targets.size();

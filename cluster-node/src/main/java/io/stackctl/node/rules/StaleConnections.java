@@ -17,10 +17,10 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /*
- * The kernel keeps each connection with the task that it was given. For TCP that is what everybody wants. Datagrams know no beginning: a
- * client that goes on sending from one port would stay with a task that left long ago.
+ * The kernel pins each connection to the task that it was first routed to. That is right for TCP. UDP has no connection
+ * setup, so a client that keeps sending from one port would stay pinned to a task that is long gone.
  */
-/** Datagrams that the kernel still sends where the table does not lead them any more. */
+/** Finds UDP flows that the kernel still sends to targets that are no longer in the table. */
 final class StaleConnections {
     private static final int DNS_PORT = 53;
 
@@ -45,10 +45,10 @@ final class StaleConnections {
     }
 
     /**
-     * Datagrams that came to the daemon's socket, at ports that the table leads to tasks from now on. Who sends from the same port again would
-     * stay there, and be refused while the daemon is away.
+     * Returns the flows that reached the daemon's socket on ports that the table now routes to tasks. A client that
+     * reuses its source port would stay with the socket, and be refused while the daemon is down.
      *
-     * @param own addresses of the machine; asked for only where a port has changed hands
+     * @param own the host's addresses; requested only if a port has moved from the proxy to the table
      */
     static List<Connections> leftWithProxy(NodeRules before, NodeRules after, Supplier<List<Ipv4Address>> own) {
         var ledBefore = ports(before, PortRules::number, PortRules::asked);
@@ -61,8 +61,8 @@ final class StaleConnections {
     }
 
     /**
-     * Questions for names that came before there was a table to lead them to the resolver. Who repeats one does so from the same port, and
-     * would be refused again.
+     * Returns DNS flows that began before the table redirected them to the resolver. A client retries from the same
+     * port and would be refused again.
      */
     static List<Connections> askedBefore(NodeRules rules) {
         return rules.resolver() == 0
@@ -72,7 +72,7 @@ final class StaleConnections {
                         .toList();
     }
 
-    /** Those that the address answers itself. */
+    /** Returns the flows that were not translated and so end at the address itself. */
     private static Connections unled(Ipv4Address address, int port) {
         return datagramsOf(address).sentTo(Inet.of(address)).sentToPort(port);
     }
@@ -138,7 +138,9 @@ final class StaleConnections {
         return all;
     }
 
-    /** {@code number}: the port that a client asked, or the one by which another node passed on what it asked there. */
+    /**
+     * {@code number} selects either the published port or the transit port to which other nodes forward its traffic.
+     */
     private static Map<Integer, List<Ipv4Address>> ports(
             NodeRules rules, ToIntFunction<PortRules> number, Function<PortRules, List<Target>> targets) {
         var all = new TreeMap<Integer, List<Ipv4Address>>();

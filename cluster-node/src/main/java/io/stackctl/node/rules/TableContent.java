@@ -11,11 +11,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A node's rules together with the table that says them. Goes on from one to the next by what differs, so that a change costs as much among
- * thousands of services as among a few.
+ * A node's rules together with the table that implements them. Updated incrementally, so that a change costs the same
+ * with thousands of services as with a few.
  *
- * @param rules what the table holds
- * @param patient whether the kernel can have timeouts of single connections
+ * @param rules the rules in the table
+ * @param patient whether the kernel supports per-connection timeouts
  */
 record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
     private static final NodeRules NOTHING = new NodeRules(
@@ -27,8 +27,8 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
             Immutable.sorted(List.<Ipv4Address>of()));
 
     /**
-     * @param table its name
-     * @param transit this node's interface on the way by which nodes pass on connections
+     * @param table the table's name
+     * @param transit the interface over which nodes forward connections
      */
     static TableContent of(String table, String transit, NodeRules rules, boolean patient) {
         var empty = new Ruleset(table, "", Table.empty(), Immutable.emptyMap());
@@ -61,7 +61,7 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
         return bridges;
     }
 
-    /** What becomes of chains and sets. */
+    /** Accumulates changes to chains and sets. */
     private final class Change {
         private final String first = patient ? TableText.BE_PATIENT : "";
         private final SortedMap<String, Table<String, String>> elements;
@@ -81,7 +81,7 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
             elements.computeIfPresent(set, (_, all) -> all.without(element));
         }
 
-        /** A set of which only a few elements are there ever. */
+        /** Replaces a set that only ever has a few elements. */
         private void replace(String set, Collection<?> all) {
             var table = Table.<String, String>empty();
             for (var element : all) {

@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
-/** Finds out whether the kernel still has a table of ours, and its rules. */
+/** Checks whether one of our tables and its rules are still in the kernel. */
 final class TableLook {
-    /** Of the time, one part in so many is spent with looking at the rules, while that leaves no more than the longest pause. */
+    /** Rule checks take at most 1/SHARE of the time, unless that would exceed the longest pause. */
     private static final long SHARE = 100;
 
-    /** A look that a busy machine has held up must not leave the node without rules for minutes. */
+    /** One slow check on a busy host must not leave the node without rules for minutes. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(25);
 
     private final HostProgram nft;
@@ -20,7 +20,7 @@ final class TableLook {
     private long looked = System.nanoTime();
     private Duration pause = Duration.ZERO;
 
-    /** {@code table}: one that has the set {@link TableText#BRIDGES}, and masquerades in the chain {@link TableText#LAST}. */
+    /** {@code table} must have the set {@link TableText#BRIDGES} and masquerade in the chain {@link TableText#LAST}. */
     TableLook(HostProgram nft, String family, String table) {
         this.nft = nft;
         this.family = family;
@@ -37,8 +37,9 @@ final class TableLook {
     }
 
     /**
-     * Whoever flushes rules takes the table away, as a rule, and that is seen at little cost. Whether it is there without its rules is
-     * looked at more seldom the longer it takes: the program reads all of a table to show one chain. For one thread at a time.
+     * Flushing rules usually removes the table, which is cheap to detect. Detecting an emptied table is expensive,
+     * because nft reads the whole table to list one chain, so that check runs less often the longer it takes. Call from
+     * one thread at a time.
      */
     boolean isWhole() throws IOException {
         if (!isThere()) {
@@ -59,7 +60,7 @@ final class TableLook {
         }
     }
 
-    /** From a look at the rules that took so long to the next. */
+    /** Returns the pause after a rule check that took the given time. */
     static Duration pauseAfter(Duration look) {
         return Collections.min(List.of(look.multipliedBy(SHARE), LONGEST_PAUSE));
     }

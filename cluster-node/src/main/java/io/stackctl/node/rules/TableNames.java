@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The tables of the nodes that this machine is, or was: each has its own. */
+/** Names and finds the tables on this host. Every current or former node on the host has its own table. */
 final class TableNames {
     private static final String PREFIX = "stackctl-";
     private static final int ID_MOST = 12;
@@ -37,7 +37,10 @@ final class TableNames {
                 .toList();
     }
 
-    /** Those of nodes whose bridges are gone: what a machine was before it lost its disk must not lead anywhere. */
+    /**
+     * Removes the tables of nodes whose bridges are gone, so that rules from before the host lost its disk route no
+     * traffic.
+     */
     void removeAbandoned(String own) throws IOException {
         for (var table : all()) {
             if (!table.equals(own) && !hasBridge(table)) {

@@ -11,18 +11,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /*
- * The order of the hooks: zoned -300, connection tracking -200, guard -150, returned -120, asked -110, Docker's own translation -100.
- *
- * A connection that a client makes to a published port of this node gets our ConnectionMark. One that another node passes on gets it
- * with the number of that node, to which its answers go back: so the task sees the client's own address. The same mark opens Docker's
- * FORWARD chain and INPUT for what belongs to us, and for nothing else.
- *
- * Connections that come from this node itself are left to the sockets that the daemon holds. So nothing here has to do with loopback
- * addresses.
+ * Hook order: zoned -300, connection tracking -200, guard -150, returned -120, asked -110, Docker's own NAT -100. A
+ * client connection to a published port on this node gets our ConnectionMark. A connection forwarded by another node
+ * gets the mark plus that node's number, which routes responses back to that node, so the task sees the client's
+ * address. The same mark lets our traffic, and only ours, through Docker's FORWARD chain and INPUT. Connections from
+ * this node itself are left to the daemon's sockets, so no rule here handles loopback addresses.
  */
-/** The hooks and sets of a node's table, in the words of nftables. */
+/** Renders the hooks and sets of a node's table in nftables syntax. */
 final class TableText {
-    /** The chain that is made last. */
+    /** The chain that is created last. */
     static final String LAST = "answered";
 
     /** The set of the node's own bridges. */
@@ -49,7 +46,7 @@ final class TableText {
              map waiting { type ipv4_addr . inet_service : inet_service; }
             """;
 
-    /** Connections whose client waits, or that are idle for long, must not be forgotten. */
+    /** Long timeouts, so that half-closed and long-idle connections are not dropped from connection tracking. */
     private static final String PATIENT = """
              ct timeout patient { protocol tcp; l3proto ip; policy = { established: 432000, close_wait: 43200, fin_wait: 43200 }; }
             """;
@@ -61,8 +58,8 @@ final class TableText {
     private final boolean patient;
 
     /**
-     * @param transit this node's interface on the way by which nodes pass on connections
-     * @param patient whether the kernel can have timeouts of single connections
+     * @param transit the interface over which nodes forward connections
+     * @param patient whether the kernel supports per-connection timeouts
      */
     private TableText(String transit, NodeRules rules, boolean patient) {
         this.transit = transit;
@@ -70,7 +67,7 @@ final class TableText {
         this.patient = patient;
     }
 
-    /** Hooks and sets: everything but what follows services and tasks, which {@link TableContent} knows. */
+    /** Renders the hooks and sets. {@link TableContent} adds everything that depends on services and tasks. */
     static String frame(String transit, NodeRules rules, boolean patient) {
         return new TableText(transit, rules, patient).frame();
     }
@@ -105,7 +102,10 @@ final class TableText {
                 + " }\n";
     }
 
-    /** What guards the ways between nodes, and leads answers back to the node that was asked. */
+    /**
+     * Renders the chains that guard traffic between nodes and route responses back to the node that the client
+     * contacted.
+     */
     private String between(NodeWays ways) {
         var others = ways.nodes().keySet().stream()
                 .filter(node -> !node.equals(ways.own()))
@@ -119,7 +119,7 @@ final class TableText {
                 : "ip daddr %s ct mark set ether saddr map { %s } accept"
                         .formatted(ways.own(), byNode(others, node -> ConnectionMark.text(ConnectionMark.of(node))));
         var back = OURS + " ct mark and " + ConnectionMark.text(~ConnectionMark.MASK) + " != 0 meta mark set ct mark";
-        // Packets of encrypted networks come and go by WireGuard, whatever becomes of the machine's interfaces.
+        // Packets of encrypted networks must use WireGuard, whatever happens to the host's interfaces.
         var open = ways.encrypted().isEmpty()
                 ? ""
                 : "name != \"%s\" udp dport %d @th,96,24 { %s } counter drop"
@@ -129,7 +129,7 @@ final class TableText {
                                 ways.encrypted().stream()
                                         .map(ConnectionMark::text)
                                         .collect(Collectors.joining(", ")));
-        // WireGuard knows who sent what; a firewall that closes the port does not.
+        // WireGuard authenticates senders itself, so let its packets through a firewall that blocks the port.
         var wireguard = ways.encrypted().isEmpty()
                 ? ""
                 : "udp dport %d fib daddr type local ip saddr @nodes ct mark set %s"
@@ -157,20 +157,20 @@ final class TableText {
                                 "iifname != \"lo\" ip daddr @transits counter drop",
                                 "iifname != \"lo\" ip saddr @transits counter drop",
                                 wireguard,
-                                // Docker's own swarm mode, which may run beside us, has lower numbers on the same port.
+                                // Docker's swarm mode may run alongside; it uses lower VXLAN IDs on the same port.
                                 "udp dport %d @th,96,24 %s-%s jump tunnel"
                                         .formatted(
                                                 ways.port(),
                                                 ConnectionMark.text(Vxlan.FIRST),
                                                 ConnectionMark.text(Vxlan.TRANSIT))))
-                // After the machine's own rules, which may restore the marks of connections: on the way to the task
-                // they would lead back.
+                // Runs after the host's rules, which may restore connection marks; on packets to the task, the mark
+                // would route them back.
                 + chain(
                         "returned",
                         "filter hook prerouting priority -120",
                         List.of("iifname \"" + transit + "\" meta mark set 0", "ct direction reply " + back))
                 + chain("back", "route hook output priority -150", List.of("ct direction reply " + back))
-                // Else the mark would lead the packet's envelope into the tunnel again.
+                // Otherwise the mark would route the encapsulated packet into the tunnel again.
                 + chain(
                         "sent",
                         "filter hook postrouting priority 0",
@@ -190,7 +190,8 @@ final class TableText {
                 ? ""
                 : "ip daddr @gateways meta l4proto { tcp, udp } th dport 53 ct mark set %s dnat to :%d"
                         .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolver());
-        // The engine answers containers that are no tasks, and asks for the rest in their name; this one knows both.
+        // For standalone containers, the engine resolves local names and forwards other queries on their behalf. Our
+        // resolver handles both.
         var asksEngine = rules.resolver() == 0
                 ? ""
                 : "ip saddr @joined meta l4proto { tcp, udp } th dport 53 ct mark set %s redirect to :%d"
@@ -199,7 +200,7 @@ final class TableText {
                 "iifname \"" + transit + "\" meta l4proto . th dport vmap @passed",
                 "iifname \"" + transit + "\" return",
                 "iifname . ip daddr vmap @services",
-                // Nobody serves: the socket of a published port holds the connection.
+                // No task is serving, so the published port's socket holds the connection.
                 patient ? "ip daddr @addresses " + BE_PATIENT : "",
                 "ip daddr @addresses meta l4proto tcp ct mark set " + ConnectionMark.text(ConnectionMark.OURS)
                         + " redirect to :ip daddr . tcp dport map @waiting",
@@ -214,28 +215,34 @@ final class TableText {
     private List<String> refused() {
         return lines(
                 "iifname \"" + transit + "\" ct state established,related accept",
-                // The proxy has it, where the engine lets nothing pass to tasks.
+                // The proxy takes these when the engine blocks forwarding to tasks.
                 "iifname \"" + transit + "\" ct status dnat accept",
-                // Nodes try out the ways between them.
+                // Connectivity probes between nodes.
                 "iifname \"" + transit + "\" meta l4proto { tcp, udp } th dport " + ProbeLimits.PORT + " accept",
                 "iifname \"" + transit + "\" meta l4proto tcp reject with tcp reset",
                 "iifname \"" + transit + "\" reject",
                 "ip daddr @addresses meta l4proto tcp reject with tcp reset",
                 "ip daddr @addresses meta l4proto udp reject",
-                // The socket holds it for the service, also on an internal network.
+                // The socket holds the connection for the service, even on an internal network.
                 "ct original ip daddr @addresses ct status dnat accept",
                 "iifname @internal meta l4proto tcp meta l4proto . th dport @held reject with tcp reset",
                 "iifname @internal meta l4proto . th dport @held reject");
     }
 
-    /** The proxy's own connections: a late answer on one that was forgotten would be refused as a stranger's. */
+    /**
+     * Extends the timeouts of the proxy's own connections, because a late response on an expired entry would be
+     * rejected as unsolicited.
+     */
     private List<String> proxied() {
         return List.of(
                 "ct state new oifname \"" + transit + "\" " + BE_PATIENT,
                 "ct state new oifname @bridges " + BE_PATIENT);
     }
 
-    /** Who asks for a name while the daemon restarts asks again soon, but for a program that was told that nobody listens. */
+    /**
+     * Drops ICMP port unreachable from the resolver's port. While the daemon restarts, a DNS client retries after a
+     * timeout but gives up if it is refused.
+     */
     private List<String> unheard() {
         return rules.resolver() == 0
                 ? List.of()
@@ -243,7 +250,7 @@ final class TableText {
                         + rules.resolver() + " drop");
     }
 
-    /** Where the client's address is not kept: its answers would not come back by this node. */
+    /** Masquerades connections whose responses would otherwise not return through this node. */
     private List<String> answered() {
         return lines(
                 "ip saddr . ip daddr @selves masquerade",

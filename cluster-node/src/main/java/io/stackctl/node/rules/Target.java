@@ -2,7 +2,7 @@ package io.stackctl.node.rules;
 
 import io.stackctl.spec.Ipv4Address;
 
-/** Where the table sends a connection to a published port. */
+/** The destination to which the table routes a connection to a published port. */
 public record Target(Ipv4Address address, int port) {
     @Override
     public String toString() {

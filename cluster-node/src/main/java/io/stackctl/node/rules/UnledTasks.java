@@ -11,7 +11,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The tasks of this node that leave: its rules lead no client there any more, at most what other nodes still pass on. */
+/**
+ * Finds local tasks that are draining: the rules no longer route clients to them, except possibly connections that
+ * other nodes forward.
+ */
 final class UnledTasks {
     private UnledTasks() {}
 
@@ -30,13 +33,14 @@ final class UnledTasks {
                                     .forEach(left::add),
                             service -> bridge.services().get(service).ifPresent(left::addAll));
         }
-        // Others may pass connections on to it until it is stopped; when that ends, it counts once more.
+        // Other nodes may forward connections to the task until it is stopped. When that ends, the task is reported
+        // again.
         var passed = targets(before, PortRules::passed).collect(Collectors.toSet());
         targets(after, PortRules::passed).forEach(passed::remove);
         left.addAll(passed);
         targets(after, PortRules::asked).forEach(left::remove);
         left.retainAll(after.tasks());
-        // All services are looked at only when a task here has left something.
+        // Scan all services only if a local task was removed from some rule.
         if (!left.isEmpty()) {
             after.bridges().forEach(bridge -> bridge.services().forEach((_, tasks) -> tasks.forEach(left::remove)));
         }

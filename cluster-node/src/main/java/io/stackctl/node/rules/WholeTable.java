@@ -9,16 +9,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * Open connections have their long timeouts from an object of the table. When that is deleted they fall back to the machine's own, and no rule
- * can give them others again. So a table that is there is emptied and filled, and the object stays as it is: other timeouts need another name.
+ * Open connections get their long timeouts from an object in the table. If that object is deleted, they fall back to
+ * the host's defaults, and no rule can change that. So an existing table is flushed and refilled, which leaves the
+ * object unchanged; different timeouts need a different object name.
  */
-/** Tells the kernel all of a table in one step, whatever it holds under that name. */
+/** Atomically writes a whole table to the kernel, replacing any contents under that name. */
 final class WholeTable {
     private static final Logger LOG = LoggerFactory.getLogger(WholeTable.class);
 
     private WholeTable() {}
 
-    /** {@code start}: see {@link Spread#text}. */
+    /** For {@code start}, see {@link Spread#text}. */
     static void tell(HostProgram nft, Ruleset wanted, IntUnaryOperator start) throws IOException {
         try {
             var chains = chains(nft, wanted);
@@ -27,8 +28,8 @@ final class WholeTable {
                 return;
             }
         } catch (IOException differs) {
-            // Another version has declared a set or a hook otherwise.
-            LOG.debug("the table {} is deleted and made anew: {}", wanted.table(), differs.getMessage());
+            // Another version declared a set or hook differently.
+            LOG.debug("deleting and recreating the table {}: {}", wanted.table(), differs.getMessage());
         }
         var _ = nft.run(wanted.whole(start), "-f", "-");
     }

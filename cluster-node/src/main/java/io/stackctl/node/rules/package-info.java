@@ -1,7 +1,7 @@
 /**
- * The node's own table of nftables: service addresses, published ports, the resolver's port and who may use the ways between nodes.
- * {@link io.stackctl.node.rules.NodeRules} says what it must hold, and {@link io.stackctl.node.rules.Firewall} sees to it that the
- * kernel holds that.
+ * The node's nftables table: virtual IPs, published ports, the resolver's port and access control for traffic between
+ * nodes. {@link io.stackctl.node.rules.NodeRules} describes the desired rules, and {@link
+ * io.stackctl.node.rules.Firewall} keeps the kernel in sync with them.
  */
 @NullMarked
 package io.stackctl.node.rules;

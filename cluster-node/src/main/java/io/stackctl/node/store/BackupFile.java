@@ -16,20 +16,20 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 
 /**
- * A cluster in one file: a header in clear, then the state with all keys and secrets in it, sealed with a passphrase.
- * Each file has a salt of its own; the sealed parts are bound to the whole header.
+ * Reads and writes a cluster backup: a plaintext header, then the state, including all keys and secrets, encrypted with
+ * a passphrase. Each file has its own salt, and the encrypted parts authenticate the whole header.
  */
 public final class BackupFile {
     private static final int SALT_BYTES = 16;
-    /** No entry of a log belongs to it. */
+    /** A backup corresponds to no Raft log entry. */
     private static final long NO_INDEX = 0;
 
     private BackupFile() {}
 
-    /** What a backup held. */
+    /** The contents of a backup. */
     public record Content(BackupLabel label, ClusterState state) {}
 
-    /** Writes the state; holds one part in memory at a time. The stream stays open. */
+    /** Writes the state, holding one part in memory at a time. Leaves the stream open. */
     public static void write(OutputStream stream, ClusterState state, BackupLabel label, Passphrase passphrase)
             throws IOException {
         write(stream, state, label, passphrase, DisasterLimits.BACKUP_KEY_ROUNDS);
@@ -49,10 +49,10 @@ public final class BackupFile {
     }
 
     /**
-     * Reads a backup; refuses whatever is not the whole and unchanged file.
+     * Reads a backup, rejecting an incomplete or modified file.
      *
-     * @throws StoreException the passphrase is another, the file is damaged or no backup, or of a newer version; says
-     *     which
+     * @throws StoreException if the passphrase is wrong, or the file is damaged, not a backup or from a newer version;
+     *     the message says which
      */
     public static Content read(Path file, Passphrase passphrase) throws IOException, StoreException {
         try (var input = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
@@ -60,16 +60,14 @@ public final class BackupFile {
             var header = BackupHeader.parse(bytes);
             var sealing = new Sealing(passphrase.key(header.salt().toArray(), header.rounds()));
             if (!Bytes.of(sealing.id()).equals(header.keyId())) {
-                throw new StoreException("the passphrase does not open this backup of cluster "
-                        + header.label().cluster() + " of " + header.label().takenAt()
-                        + ": it is another one, or the first lines of the file were changed");
+                throw new StoreException("cannot decrypt the backup of cluster " + header.label().cluster() + " taken at " + header.label().takenAt() + ": the passphrase is wrong, or the file's header was modified");
             }
             var state = new StateParts(sealing, BackupHeader.binding(bytes))
                     .read(input)
                     .state();
             return new Content(header.label(), state);
         } catch (EOFException cutOff) {
-            throw new StoreException("the backup is not whole: it ends too early. Take another copy of it", cutOff);
+            throw new StoreException("the backup is truncated; use another copy", cutOff);
         } catch (DecodeException unreadable) {
             throw new StoreException("the backup cannot be read: " + unreadable.getMessage(), unreadable);
         }

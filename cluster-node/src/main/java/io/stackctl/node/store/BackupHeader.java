@@ -21,15 +21,15 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /*
- * Lines of a name and a value, up to an empty line; the first is "stackctl backup LAYOUT". Plain text, so that head(1)
- * tells an operator what a file is and what to do with it.
+ * Lines of name and value, ending with an empty line; the first is "stackctl backup LAYOUT". The header is plain text
+ * so that head(1) shows an operator what the file is and how to use it.
  */
 /**
- * The beginning of a backup: what it is, and how the passphrase becomes its key.
+ * The header of a backup: what it contains, and how its key is derived from the passphrase.
  *
- * @param format of the state, as of {@link LogFormat}
- * @param rounds of the derivation of the key
- * @param keyId tells a wrong passphrase from a damaged file
+ * @param format the state's {@link LogFormat} number
+ * @param rounds the iteration count of the key derivation
+ * @param keyId distinguishes a wrong passphrase from a damaged file
  */
 record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes keyId) {
     static final int LAYOUT = 1;
@@ -54,19 +54,19 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
         return lines.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** What binds the parts of the file to its header. */
+    /** Returns the digest that binds the file's parts to its header. */
     static Bytes binding(byte[] header) {
         try {
             return Bytes.of(MessageDigest.getInstance("SHA-256").digest(header));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("no SHA-256", impossible);
+            throw new IllegalStateException("SHA-256 is not available", impossible);
         }
     }
 
     /**
-     * The bytes of the header, up to and with the empty line.
+     * Reads the header's bytes, including the empty line.
      *
-     * @throws DecodeException this is no backup
+     * @throws DecodeException if the file is not a backup
      */
     static byte[] read(InputStream input) throws IOException, DecodeException {
         var header = new ByteArrayOutputStream();
@@ -89,10 +89,10 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
     }
 
     private static DecodeException noBackup() {
-        return new DecodeException("it is no backup of a stackctl cluster");
+        return new DecodeException("the file is not a stackctl cluster backup");
     }
 
-    /** {@code bytes}: as {@link #read} gave them. */
+    /** {@code bytes} is the result of {@link #read}. */
     static BackupHeader parse(byte[] bytes) throws DecodeException {
         var text = new String(bytes, StandardCharsets.UTF_8);
         int end = text.indexOf('\n');
@@ -102,7 +102,7 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
         var layout = text.substring(TITLE.length(), end);
         if (!layout.equals(Integer.toString(LAYOUT))) {
             throw layout.matches("[1-9]\\d{0,8}")
-                    ? DecodeException.fromNewerVersion("it (layout " + layout + ")")
+                    ? DecodeException.fromNewerVersion("the file (layout " + layout + ")")
                     : new DecodeException("its header is damaged");
         }
         try {
@@ -125,10 +125,10 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
         var manager = words(lines, "manager", 2);
         var key = words(lines, "key", 4);
         int format = Integer.parseInt(value(lines, "format"));
-        LogFormat.check(format, "it");
+        LogFormat.check(format, "the file");
         int rounds = Integer.parseInt(key[1]);
         if (!key[0].equals(DERIVATION) || rounds < 1 || rounds > DisasterLimits.BACKUP_KEY_ROUNDS_MOST) {
-            throw new DecodeException("its key is made in a way that this version does not know");
+            throw new DecodeException("it uses a key derivation that this version does not support");
         }
         return new BackupHeader(
                 format,
@@ -147,7 +147,7 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
     private static BackupLabel.Counts counts(String text) {
         var found = COUNTS.matcher(text);
         if (!found.matches()) {
-            throw new IllegalArgumentException("no counts");
+            throw new IllegalArgumentException("invalid object counts");
         }
         return new BackupLabel.Counts(
                 Integer.parseInt(found.group(1)),

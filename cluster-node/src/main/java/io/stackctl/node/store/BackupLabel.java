@@ -7,14 +7,14 @@ import io.stackctl.cluster.Revision;
 import java.time.Instant;
 
 /**
- * What a backup holds; stands in clear at its beginning.
+ * Describes a backup. Stored in its plaintext header.
  *
- * @param takenAt whole seconds
- * @param manager the node that was asked for it
+ * @param takenAt truncated to whole seconds
+ * @param manager the node that took the backup
  */
 public record BackupLabel(
         ClusterId cluster, Revision revision, Instant takenAt, NodeId manager, String managerName, Counts counts) {
-    /** How much of everything there is. */
+    /** The number of objects of each kind. */
     public record Counts(int nodes, int stacks, int services, int secrets, int configs) {
         @Override
         public String toString() {
@@ -23,7 +23,7 @@ public record BackupLabel(
         }
     }
 
-    /** The label of a state that belongs to a cluster. */
+    /** Returns the label for a state, which must belong to a cluster. */
     public static BackupLabel of(ClusterState state, NodeId manager, Instant now) {
         var name = state.nodes()
                 .get(manager)

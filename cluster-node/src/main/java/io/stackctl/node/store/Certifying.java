@@ -7,14 +7,15 @@ import io.stackctl.cluster.Trust;
 import java.util.Optional;
 
 /**
- * What a manager certifies itself with. It has to be in a snapshot: the log is read only once somebody leads, and managers
- * whose certificates have all ended while they were off do not speak with each other before they have new ones.
+ * The CA state from which a manager issues its own certificate. It must be in a snapshot: the log is applied only once
+ * there is a leader, and managers whose certificates all expired while they were down cannot communicate until they
+ * have new ones.
  *
- * @param root of which certificates are made
- * @param inside whether the cluster signs them by itself
+ * @param root the root certificate under which certificates are issued
+ * @param inside whether the cluster signs certificates itself
  */
 record Certifying(String root, boolean inside) {
-    /** Empty while the state does not say that the node is a manager: then there is nothing to keep. */
+    /** Returns empty if the node is not a manager in this state, because there is then nothing to save. */
     static Optional<Certifying> of(ClusterState state, NodeId self) {
         return state.nodes()
                 .get(self)

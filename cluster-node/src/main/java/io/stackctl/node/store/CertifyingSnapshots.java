@@ -9,34 +9,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /*
- * Raft says that a snapshot is taken also when it took none, because it counts entries only once the whole batch with them
- * has been given out; and it takes one at a time, which may have begun before the entry that matters. So what counts is
- * what was written, and it is asked again until that is right.
+ * jraft reports success even when it took no snapshot, because it counts entries only after their whole batch has been
+ * applied. It also takes one snapshot at a time, which may have started before the relevant entry. So this class checks
+ * what was written, and retries until that is current.
  */
-/** Sees to it that a snapshot holds what this manager certifies itself with, as soon as that changes. */
+/** Takes a snapshot as soon as the CA state from which this manager issues its certificate changes. */
 final class CertifyingSnapshots {
     private final NodeId self;
     private final Consumer<Closure> snapshot;
     private Optional<Certifying> wanted = Optional.empty();
-    /** What the snapshot has that was written last; it counts once raft says so. */
+    /** The contents of the last snapshot written. They count only after jraft confirms the snapshot. */
     private Optional<Certifying> written = Optional.empty();
 
     private Optional<Certifying> kept = Optional.empty();
     private boolean asking;
 
-    /** {@code snapshot}: takes one, while the store is open. */
+    /** {@code snapshot} takes a snapshot if the store is open. */
     CertifyingSnapshots(NodeId self, Consumer<Closure> snapshot) {
         this.self = self;
         this.snapshot = snapshot;
     }
 
-    /** What the newest snapshot holds. */
+    /** Records the contents of the newest snapshot. */
     synchronized void loaded(ClusterState state) {
         written = Certifying.of(state, self);
         kept = written;
     }
 
-    /** A snapshot of that state is written, and raft is about to take it. */
+    /** Called after a snapshot of this state is written, before jraft commits it. */
     synchronized void written(ClusterState state) {
         written = Certifying.of(state, self);
     }

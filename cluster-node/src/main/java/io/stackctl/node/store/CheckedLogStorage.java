@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log storage that is not believed: an entry that stands at another place than it was written for, or one that could
- * not be written, is told as trouble. jraft would go on in some of these cases, or stop without saying why.
+ * Wraps the log storage and reports a fatal error for an entry stored at the wrong index or a failed write. jraft would
+ * continue in some of these cases, or stop without giving a reason.
  */
 final class CheckedLogStorage implements LogStorage {
     private final LogStorage storage;
@@ -19,12 +19,12 @@ final class CheckedLogStorage implements LogStorage {
     private final VoterHistory voters;
     private boolean opened;
     /**
-     * The entry that was written last. For each heartbeat to each follower, and before it sends the next entry, jraft asks for
-     * this one's term, which would cost reading and opening all of it again.
+     * Caches the last entry written. jraft asks for its term for every heartbeat to every follower and before sending
+     * the next entry, which would otherwise read and decrypt the whole entry each time.
      */
     private volatile @Nullable LogEntry newest;
 
-    /** @param encryption of the entries that it reads and writes */
+    /** @param encryption encrypts and decrypts the entries */
     CheckedLogStorage(
             LogStorage storage,
             LogEncryption encryption,
@@ -77,7 +77,7 @@ final class CheckedLogStorage implements LogStorage {
         var entry = storage.getEntry(index);
         if (entry != null && entry.getId().getIndex() != index) {
             throw trouble.failing(new StoreException(
-                    "the log is damaged: entry " + entry.getId().getIndex() + " lies in the place of entry " + index));
+                    "the Raft log is damaged: entry " + entry.getId().getIndex() + " is stored in place of entry " + index));
         }
         return entry;
     }
@@ -128,7 +128,7 @@ final class CheckedLogStorage implements LogStorage {
 
     private boolean written(boolean done) {
         if (!done) {
-            trouble.report(space.explain("the log cannot be written"));
+            trouble.report(space.explain("cannot write the Raft log"));
         }
         return done;
     }

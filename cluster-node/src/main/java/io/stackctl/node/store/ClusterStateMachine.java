@@ -27,31 +27,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes in committed entries one by one. jraft calls it on one thread. An entry that cannot be decoded or applied ends
- * the process: skipping it would make this manager's state another than that of the others.
+ * Applies committed entries in order. jraft calls it on a single thread. An entry that cannot be decoded or applied
+ * stops the process, because skipping it would make this manager's state diverge from the other managers'.
  */
 final class ClusterStateMachine implements StateMachine {
     static final long NOT_LEADING = -1;
     private static final Logger LOG = LoggerFactory.getLogger(ClusterStateMachine.class);
 
-    /** What the state machine asks of raft. */
+    /** The state machine's interface to Raft. */
     interface Raft {
-        /** Take a snapshot soon. */
+        /** Requests a snapshot. */
         void takeSnapshot();
 
-        /** The index of the last entry that raft has given to the state machine, or kept for itself; empty while it closes. */
+        /** Returns the index of the last entry that Raft has applied or handled internally; empty during shutdown. */
         OptionalLong lastApplied();
 
-        /** What a snapshot on the disk holds; what is applied comes on top of it. */
+        /** Reports the state loaded from a snapshot. Later entries are applied on top of it. */
         void loaded(ClusterState state);
 
-        /** A snapshot of that state is written, and will count in a moment. */
+        /** Reports that a snapshot of this state was written and is about to be committed. */
         void written(ClusterState state);
 
-        /** The state after entries that were applied. */
+        /** Reports the state after entries were applied. */
         void applied(ClusterState state);
 
-        /** These managers vote from now on. */
+        /** Reports the new set of voters. */
         void voters(List<Peer> voters) throws StoreException;
     }
 
@@ -85,7 +85,7 @@ final class ClusterStateMachine implements StateMachine {
         return state;
     }
 
-    /** The term that this manager leads in, or {@link #NOT_LEADING}. */
+    /** Returns the term in which this manager is the leader, or {@link #NOT_LEADING}. */
     long leaderTerm() {
         return leaderTerm;
     }
@@ -96,7 +96,7 @@ final class ClusterStateMachine implements StateMachine {
             try {
                 apply(entries);
             } catch (DecodeException | RuntimeException failed) {
-                var cause = "entry " + entries.getIndex() + " of the log cannot be applied: " + failed.getMessage();
+                var cause = "cannot apply Raft log entry " + entries.getIndex() + ": " + failed.getMessage();
                 trouble.report(new StoreException(cause, failed));
                 entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, "%s", cause));
                 return;
@@ -121,8 +121,10 @@ final class ClusterStateMachine implements StateMachine {
         }
     }
 
-    /** The leader has done it all already, but for a change of leaders in between. */
-    @SuppressWarnings("ReferenceEquality") // The very state of the rehearsal, or it is done again.
+    /**
+     * Reuses the result that the leader already computed, unless the state has changed since, as after a leader change.
+     */
+    @SuppressWarnings("ReferenceEquality") // The result is valid only for the very same state instance.
     private Proposed applyOwn(Rehearsal.Passed rehearsal, ByteBuffer data) throws DecodeException {
         return rehearsal.before() == state ? move(rehearsal.after(), rehearsal.transaction()) : applyBytes(data);
     }
@@ -144,25 +146,27 @@ final class ClusterStateMachine implements StateMachine {
         return new Proposed.Applied(after.revision());
     }
 
-    /** A deposed leader's late entry was computed from an older revision. From a newer one means that entries are missing. */
+    /**
+     * A late entry from a deposed leader is based on an older revision. An entry based on a newer revision means that
+     * entries are missing.
+     */
     private static Proposed stale(Revision expected, Revision actual) throws DecodeException {
         if (expected.compareTo(actual) > 0) {
-            throw new DecodeException("it follows revision " + expected + " and the state is at " + actual
-                    + ": entries before it are missing");
+            throw new DecodeException("it is based on revision " + expected + ", but the state is at revision " + actual + "; earlier entries are missing");
         }
         return new Proposed.Stale(expected, actual);
     }
 
     /**
-     * Writes on a thread of its own: the state is immutable, so entries go on being applied meanwhile. Whatever happens,
-     * {@code done} is run: raft waits for it before it ends.
+     * Writes on a separate thread. The state is immutable, so entries continue to be applied meanwhile. {@code done}
+     * always runs, because Raft waits for it before shutting down.
      */
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
         var index = raft.lastApplied();
         if (index.isEmpty()) {
             done.run(
-                    new Status(RaftError.ENODESHUTDOWN, "the store closes; the log has what this snapshot would hold"));
+                    new Status(RaftError.ENODESHUTDOWN, "the store is closing; the Raft log already contains this snapshot's data"));
             return;
         }
         var saved = new SnapshotFile.Snapshot(state, index.getAsLong());
@@ -173,14 +177,14 @@ final class ClusterStateMachine implements StateMachine {
         try {
             snapshots.write(Path.of(writer.getPath(), SnapshotFile.NAME), saved);
             if (!writer.addFile(SnapshotFile.NAME)) {
-                throw new IOException("the snapshot does not take its file");
+                throw new IOException("cannot add the state file to the snapshot");
             }
             raft.written(saved.state());
-            LOG.info("snapshot of revision {}", saved.state().revision());
+            LOG.info("saved a snapshot of revision {}", saved.state().revision());
             return Status.OK();
         } catch (IOException | RuntimeException failed) {
-            trouble.report(space.explain("the snapshot cannot be written (" + failed.getMessage() + ")"));
-            return new Status(RaftError.EIO, "%s", "the snapshot cannot be written: " + failed);
+            trouble.report(space.explain("cannot write the snapshot (" + failed.getMessage() + ")"));
+            return new Status(RaftError.EIO, "%s", "cannot write the snapshot: " + failed);
         }
     }
 
@@ -189,7 +193,7 @@ final class ClusterStateMachine implements StateMachine {
         try {
             var loaded = snapshots.read(Path.of(reader.getPath(), SnapshotFile.NAME));
             if (!belongs(loaded, reader.load())) {
-                throw new IOException("raft's own file beside it is damaged");
+                throw new IOException("its Raft metadata file is damaged");
             }
             state = loaded.state();
             raft.loaded(state);
@@ -199,12 +203,15 @@ final class ClusterStateMachine implements StateMachine {
             trouble.report(unreadable);
         } catch (IOException | RuntimeException failed) {
             trouble.report(
-                    new StoreException("the snapshot in " + reader.getPath() + " cannot be read: " + failed, failed));
+                    new StoreException("cannot read the snapshot in " + reader.getPath() + ": " + failed, failed));
         }
         return false;
     }
 
-    /** Raft's file has no checksum: its index decides what is read from the log, and with a damaged name it hangs. */
+    /**
+     * jraft's metadata file has no checksum. Its index decides what is read from the log, and a damaged peer name makes
+     * jraft hang.
+     */
     private static boolean belongs(SnapshotFile.Snapshot loaded, RaftOutter.@Nullable SnapshotMeta meta) {
         return meta != null
                 && meta.getLastIncludedIndex() == loaded.index()
@@ -227,7 +234,7 @@ final class ClusterStateMachine implements StateMachine {
 
     @Override
     public void onError(RaftException error) {
-        trouble.report(new StoreException("raft stopped: " + error.getStatus().getErrorMsg(), error));
+        trouble.report(new StoreException("Raft stopped: " + error.getStatus().getErrorMsg(), error));
     }
 
     @Override
@@ -235,7 +242,7 @@ final class ClusterStateMachine implements StateMachine {
 
     @Override
     public void onConfigurationCommitted(Configuration configuration) {
-        LOG.info("managers that vote: {}", configuration);
+        LOG.info("voting managers: {}", configuration);
         try {
             raft.voters(configuration.listPeers().stream().map(Peer::of).toList());
         } catch (StoreException unwritable) {
@@ -245,11 +252,11 @@ final class ClusterStateMachine implements StateMachine {
 
     @Override
     public void onStartFollowing(LeaderChangeContext leader) {
-        LOG.info("follows {} in term {}", leader.getLeaderId(), leader.getTerm());
+        LOG.info("following leader {} in term {}", leader.getLeaderId(), leader.getTerm());
     }
 
     @Override
     public void onStopFollowing(LeaderChangeContext leader) {
-        LOG.info("no longer follows {}: {}", leader.getLeaderId(), leader.getStatus());
+        LOG.info("stopped following leader {}: {}", leader.getLeaderId(), leader.getStatus());
     }
 }

@@ -14,14 +14,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /*
- *   lock        held by the process that uses the folder
- *   identity    format of the folder, whose it is, whether the log was ever opened, and whom it was continued without
- *   key         encrypts log and snapshots, of KeyFile; 0600
+ *   lock        held by the process that uses the directory
+ *   identity    the directory's format and owner, whether the log was ever opened, and the abandoned voters
+ *   key         the keys that encrypt the log and snapshots (see KeyFile); mode 0600
  *   log/        RocksDB
  *   meta/       term and vote
  *   snapshot/
  */
-/** The folder of one voter's raft data, held by one process at a time. */
+/** The directory with one voter's Raft data, locked by one process at a time. */
 final class DataFolder implements AutoCloseable {
     private final Path folder;
     private final FileChannel lockFile;
@@ -35,7 +35,10 @@ final class DataFolder implements AutoCloseable {
         this.keys = keys;
     }
 
-    /** Takes the folder for this voter; makes it when it is not there. {@code keys}: of that folder, and not locked. */
+    /**
+     * Locks the directory for this voter, creating it if necessary. {@code keys} must belong to the directory and be
+     * unlocked.
+     */
     static DataFolder open(Path folder, Peer self, DataKeys keys) throws StoreException {
         try {
             DurableFiles.createPrivateFolder(folder);
@@ -53,7 +56,7 @@ final class DataFolder implements AutoCloseable {
                 throw failed;
             }
         } catch (IOException failed) {
-            throw new StoreException("cannot use the data folder " + folder + ": " + failed, failed);
+            throw new StoreException("cannot use the data directory " + folder + ": " + failed, failed);
         }
     }
 
@@ -76,12 +79,12 @@ final class DataFolder implements AutoCloseable {
         if (lock == null) {
             file.close();
             throw new StoreException(
-                    "the data folder " + folder + " is in use by another process: stop it, or choose another folder");
+                    "the data directory " + folder + " is in use by another process: stop that process, or choose another directory");
         }
         return file;
     }
 
-    /** A log that was there once and is gone must not be taken for a new one: acknowledged changes were in it. */
+    /** A log that has disappeared must not be mistaken for a new log, because it held acknowledged changes. */
     void checkComplete() throws StoreException {
         if (!identity.opened()) {
             return;
@@ -89,8 +92,7 @@ final class DataFolder implements AutoCloseable {
         for (var needed :
                 new Path[] {logFolder().resolve("CURRENT"), metaFolder().resolve(VoteFile.NAME)}) {
             if (!Files.exists(needed)) {
-                throw new StoreException("the data folder " + folder + " is not whole: " + needed
-                        + " is missing. Restore the folder, or empty it and join the cluster again");
+                throw new StoreException("the data directory " + folder + " is incomplete: " + needed + " is missing. Restore the directory, or empty it and rejoin the cluster");
             }
         }
     }
@@ -100,22 +102,22 @@ final class DataFolder implements AutoCloseable {
         return identity.opened();
     }
 
-    /** The log was opened: from now on it has to be there. */
+    /** Records that the log was opened, so that it must exist from now on. */
     void opened() throws StoreException {
         try {
             DurableFiles.syncFolder(folder);
             identity.markOpened();
         } catch (IOException failed) {
-            throw new StoreException("cannot write to the data folder " + folder + ": " + failed, failed);
+            throw new StoreException("cannot write to the data directory " + folder + ": " + failed, failed);
         }
     }
 
-    /** The log is of an earlier time than the cluster: the next start gives it up, and takes what the others have. */
+    /** Records that the log is outdated. The next start discards it and replicates from the other managers. */
     void overtaken() throws StoreException {
         try {
             identity.markOvertaken();
         } catch (IOException failed) {
-            throw new StoreException("cannot write to the data folder " + folder + ": " + failed, failed);
+            throw new StoreException("cannot write to the data directory " + folder + ": " + failed, failed);
         }
     }
 
@@ -123,11 +125,11 @@ final class DataFolder implements AutoCloseable {
         for (var part : List.of(logFolder(), metaFolder(), snapshotFolder())) {
             DurableFiles.remove(part);
         }
-        // Last: until then the next start does it all again.
+        // Done last, so that an interrupted reset is repeated at the next start.
         identity.markEmpty();
     }
 
-    /** Whether this voter went on alone, without that one. */
+    /** Whether this voter abandoned the other voter when it recovered the cluster alone. */
     boolean gaveUp(Peer other) {
         return identity.gaveUp(other.toString());
     }
@@ -136,7 +138,7 @@ final class DataFolder implements AutoCloseable {
         try {
             identity.giveUp(others.stream().map(Peer::toString).toList());
         } catch (IOException failed) {
-            throw new StoreException("cannot write to the data folder " + folder + ": " + failed, failed);
+            throw new StoreException("cannot write to the data directory " + folder + ": " + failed, failed);
         }
     }
 
@@ -144,7 +146,7 @@ final class DataFolder implements AutoCloseable {
         return keys;
     }
 
-    /** The ids of the keys that the snapshots here are sealed with, one that is being fetched among them. */
+    /** Returns the IDs of the keys that encrypt the local snapshots, including a snapshot that is being downloaded. */
     List<Bytes> keysOfSnapshots() throws IOException {
         var found = new ArrayList<Bytes>();
         for (var file : snapshots()) {
@@ -158,7 +160,10 @@ final class DataFolder implements AutoCloseable {
         return found;
     }
 
-    /** Puts snapshots under the newest key. Where nothing happens any more, no other will take the place of the last one. */
+    /**
+     * Re-encrypts the snapshot headers with the newest key. In an idle cluster, no new snapshot would replace the last
+     * one.
+     */
     void resealSnapshots() throws IOException {
         var seal = new SnapshotSeal(keys, SnapshotFile.NAME);
         for (var file : snapshots()) {
@@ -167,7 +172,7 @@ final class DataFolder implements AutoCloseable {
                 if (channel.read(header, 0) == SnapshotSeal.HEADER) {
                     var renewed = seal.renewed(header.array());
                     if (renewed.isPresent()) {
-                        // Shorter than what a disk writes whole or not at all.
+                        // The header is small enough for the disk to write it atomically.
                         channel.write(ByteBuffer.wrap(renewed.get()), 0);
                         channel.force(false);
                     }

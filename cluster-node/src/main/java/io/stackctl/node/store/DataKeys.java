@@ -9,30 +9,28 @@ import java.util.List;
 import java.util.Optional;
 
 /*
- * The lock guards the keys and their file, and binds the sealing of an entry to the note of it: an older key is dropped
- * only when no entry can be under it any more. Who reads the log takes no lock: sealing a large entry takes long, and raft
- * sends no heartbeat to a peer while it reads for it.
- *
- * A change of the keys is one replacement of the file. First comes a new key in front of the others, then everything new
- * is sealed with it, then a snapshot takes the place of what the others sealed, then they go. Killed anywhere between,
- * a manager starts with a file that has every key that its log and its snapshots need. Entries in front of the log may
- * still be on the disk then, without theirs; see LogEncryption.
+ * The lock guards the keys and their file, and makes encrypting an entry atomic with recording its index, so an older
+ * key is dropped only when no entry can still use it. Readers of the log take no lock: encrypting a large entry is
+ * slow, and Raft sends a peer no heartbeat while it reads for that peer. Each key change is a single replacement of the
+ * file. A rotation adds a new key in front, encrypts all new data with it, replaces the data under older keys with a
+ * snapshot, and then drops those keys. A manager killed at any point restarts with every key that its log and snapshots
+ * need. Entries before the start of the log may remain on disk without their key; see LogEncryption.
  */
 /**
- * The keys of what a manager keeps on its disk: one that seals, and older ones as long as they are needed to read. With an
- * unlock key they lie sealed on the disk themselves, and a manager that starts has none until it is told that key.
+ * The keys for a manager's data at rest: one that encrypts, and older keys for as long as they are needed to decrypt.
+ * With an unlock key, the keys are themselves encrypted on disk, and a starting manager has none until it is unlocked.
  */
 public final class DataKeys implements Sealings {
     private final KeyFile file;
     private KeyFile.Content content;
     private volatile List<Key> keys = List.of();
     private Optional<UnlockKey> lock = Optional.empty();
-    /** Entries of the log up to this one may be sealed with older keys. */
+    /** Log entries up to this index may be encrypted with older keys. */
     private long boundary;
 
     private long lastSealed;
 
-    /** A key and what it does. */
+    /** A key and its cipher. */
     private record Key(Bytes key, Sealing sealing) {
         static Key of(Bytes key) {
             return new Key(key, new Sealing(key.toArray()));
@@ -42,7 +40,7 @@ public final class DataKeys implements Sealings {
             return Arrays.equals(sealing.id(), id);
         }
 
-        /** Without the key. */
+        /** Omits the key. */
         @Override
         public String toString() {
             return "Key";
@@ -58,21 +56,21 @@ public final class DataKeys implements Sealings {
     }
 
     /**
-     * The keys of a manager's raft folder, which need not be there yet.
+     * Loads the keys of a manager's Raft directory, which need not exist yet.
      *
-     * @throws StoreException they cannot be read
+     * @throws StoreException if the keys cannot be read
      */
     public static DataKeys in(Path raftFolder) throws StoreException {
         var file = new KeyFile(raftFolder.resolve("key"));
         return new DataKeys(file, file.read());
     }
 
-    /** Whether the keys lie sealed on the disk, and nobody has unlocked them yet. */
+    /** Whether the keys are encrypted on disk and have not been unlocked yet. */
     public synchronized boolean locked() {
         return content instanceof KeyFile.Content.Locked && keys.isEmpty();
     }
 
-    /** False when it is not the key that they are locked with. */
+    /** Returns false if the unlock key is wrong. */
     public synchronized boolean unlock(UnlockKey unlockKey) {
         if (!(content instanceof KeyFile.Content.Locked closed)) {
             throw new IllegalStateException("the keys are not locked");
@@ -85,35 +83,37 @@ public final class DataKeys implements Sealings {
         return opened.isPresent();
     }
 
-    /** The unlock key with which they lie on the disk; empty when they lie there in clear. */
+    /** Returns the unlock key that encrypts the keys on disk, or empty if they are stored in plaintext. */
     public synchronized Optional<UnlockKey> lock() {
         return lock;
     }
 
-    /** Makes the first key of a new folder. {@code needed}: there is something that an earlier key sealed. */
+    /**
+     * Generates the first key of a new directory. {@code needed} is whether data encrypted with an earlier key exists.
+     */
     synchronized void ensure(boolean needed) throws IOException, StoreException {
         if (locked()) {
-            throw new StoreException("the key " + file + " is locked: it needs the unlock key of the swarm");
+            throw new StoreException("the key file " + file + " is locked; the swarm's unlock key is required");
         }
         if (!keys.isEmpty()) {
             return;
         }
         if (needed) {
-            throw new StoreException("the key " + file
-                    + " is missing, and without it the log cannot be read: bring it back from where it was kept");
+            throw new StoreException("the key file " + file + " is missing, and the Raft log cannot be read without it; restore the file from a copy");
         }
         replace(List.of(Key.of(Bytes.of(UnlockKey.random()))), Optional.empty());
     }
 
-    /** What seals from now on. */
+    /** Returns the cipher for new data. */
     @Override
     public Sealing current() {
         return keys.getFirst().sealing;
     }
 
     /**
-     * What sealed something; empty when that key is not here. Takes no lock: raft reads the log for each heartbeat, also while a
-     * large entry is being sealed, and a leader that is silent for so long loses its lead.
+     * Returns the cipher with this key ID, or empty if the key is unknown. Takes no lock: Raft reads the log for every
+     * heartbeat, even while a large entry is being encrypted, and a leader that is silent for that long loses
+     * leadership.
      */
     @Override
     public Optional<Sealing> byId(byte[] id) {
@@ -127,15 +127,15 @@ public final class DataKeys implements Sealings {
         return sealed;
     }
 
-    /** The log was opened, and ends there. */
+    /** Records the last index of the log that was just opened. */
     synchronized void opened(long lastIndex) {
         lastSealed = Math.max(lastSealed, lastIndex);
         boundary = lastSealed;
     }
 
     /**
-     * Locks the keys, or unlocks them for good. A lock comes with a new key: what is sealed from then on is not under one
-     * that lay in clear, or under another lock.
+     * Sets, changes or removes the unlock key. Setting one also adds a new data key, so that new data never uses a key
+     * that was stored in plaintext or under another unlock key.
      */
     public synchronized void relock(Optional<UnlockKey> next) throws IOException {
         if (next.equals(lock)) {
@@ -155,7 +155,7 @@ public final class DataKeys implements Sealings {
         return keys.size() > 1;
     }
 
-    /** Forgets older keys, unless something may be sealed with one. {@code firstIndex}: where the log begins. */
+    /** Drops the older keys unless any data may still use them. {@code firstIndex} is the first index of the log. */
     synchronized boolean dropOlder(long firstIndex, List<Bytes> snapshots) throws IOException {
         boolean needed = firstIndex <= boundary
                 || snapshots.stream().anyMatch(id -> keys.stream().skip(1).anyMatch(key -> key.is(id.toArray())));
@@ -172,7 +172,7 @@ public final class DataKeys implements Sealings {
         lock = nextLock;
     }
 
-    /** The folder was made by somebody else, just now. */
+    /** Reloads the keys after other code has created the directory. */
     public synchronized void reread() throws StoreException {
         forget();
         content = file.read();
@@ -181,7 +181,7 @@ public final class DataKeys implements Sealings {
         }
     }
 
-    /** The folder and all that was sealed in it are gone. */
+    /** Clears the keys after the directory and its data have been removed. */
     public synchronized void forget() {
         content = new KeyFile.Content.Missing();
         keys = List.of();
@@ -190,7 +190,7 @@ public final class DataKeys implements Sealings {
         lastSealed = 0;
     }
 
-    /** Seals what else this manager keeps, beside its log; says with which key. */
+    /** Encrypts data that this manager stores outside its log. The result starts with the key ID. */
     public synchronized byte[] seal(byte[] context, byte[] plain) {
         var by = current();
         var sealed = by.seal(context, plain);
@@ -199,7 +199,7 @@ public final class DataKeys implements Sealings {
         return whole;
     }
 
-    /** What {@link #seal(byte[], byte[])} sealed; empty when it was changed, or its key is not here. */
+    /** Decrypts the output of {@link #seal(byte[], byte[])}. Returns empty if it was modified or its key is unknown. */
     public synchronized Optional<byte[]> open(byte[] context, byte[] whole) {
         if (whole.length < Sealing.ID_BYTES) {
             return Optional.empty();
@@ -209,7 +209,7 @@ public final class DataKeys implements Sealings {
                         context, java.nio.ByteBuffer.wrap(whole, Sealing.ID_BYTES, whole.length - Sealing.ID_BYTES)));
     }
 
-    /** Whether it was sealed with the key that seals now. */
+    /** Whether the data was encrypted with the current key. */
     public synchronized boolean isCurrent(byte[] whole) {
         return whole.length >= Sealing.ID_BYTES && keys.getFirst().is(Arrays.copyOf(whole, Sealing.ID_BYTES));
     }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Says whether a write failed because the disk is full, which the libraries below do not tell us. */
+/** Determines whether a write failed because the disk is full, which the underlying libraries do not report. */
 final class DiskSpace {
     private final Path folder;
 
@@ -12,7 +12,7 @@ final class DiskSpace {
         this.folder = folder;
     }
 
-    /** The failure with its likely cause; {@code what} is the beginning of the sentence. */
+    /** Returns the failure with its likely cause. {@code what} is the start of the message. */
     StoreException explain(String what) {
         return new StoreException(what + reason());
     }
@@ -21,12 +21,11 @@ final class DiskSpace {
         try {
             long free = Files.getFileStore(folder).getUsableSpace();
             if (free < StoreLimits.DISK_FULL_BYTES) {
-                return ": the disk of " + folder + " is full. Free some space and start again; nothing that was "
-                        + "acknowledged is lost";
+                return ": the disk that holds " + folder + " is full. Free some space and restart the daemon; no acknowledged change was lost";
             }
-            return " in " + folder + ": the lines of the log before this one say why";
+            return " in " + folder + ": see the preceding lines of the daemon's log for the cause";
         } catch (IOException unreachable) {
-            return ": " + folder + " cannot be reached (" + unreachable.getMessage() + ")";
+            return ": " + folder + " is not accessible (" + unreachable.getMessage() + ")";
         }
     }
 }

@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.Set;
 
-/** Files that are there after a power failure, whole or not at all, and that only their owner reads. */
+/** Writes files atomically and durably across power failures, readable only by their owner. */
 public final class DurableFiles {
     private DurableFiles() {}
 
@@ -24,7 +24,7 @@ public final class DurableFiles {
         syncFolder(folderOf(folder));
     }
 
-    /** Replaces the file in one step. */
+    /** Replaces the file atomically. */
     public static void replace(Path file, byte[] content) throws IOException {
         var fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(fresh);
@@ -41,14 +41,14 @@ public final class DurableFiles {
         syncFolder(folderOf(file));
     }
 
-    /** Makes the names in the folder last. */
+    /** Syncs the directory's entries to disk. */
     static void syncFolder(Path folder) throws IOException {
         try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }
 
-    /** Removes a folder with all that is in it, if it is there. */
+    /** Removes a directory recursively, if it exists. */
     public static void remove(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return;
@@ -60,7 +60,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Removes what is in a folder. */
+    /** Removes the contents of a directory. */
     public static void clear(Path folder) throws IOException {
         try (var files = Files.list(folder)) {
             for (var file : files.toList()) {

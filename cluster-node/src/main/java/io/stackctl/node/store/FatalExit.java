@@ -1,7 +1,7 @@
 package io.stackctl.node.store;
 
-/** Ends the process when it must not go on: never with half a state, never with a skipped entry. */
+/** Exits the process when continuing would mean a partial state or a skipped entry. */
 public interface FatalExit {
-    /** May return: whoever calls it does nothing more by then. {@code reason} is a sentence for the operator. */
+    /** May return, so the caller must do nothing further afterwards. {@code reason} is a message for the operator. */
     void exit(String reason, Throwable cause);
 }

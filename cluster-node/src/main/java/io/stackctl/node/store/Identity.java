@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Whose data a folder holds, in which format, and what became of it: lines of a name and a value. */
+/** The file that records a data directory's owner, format and history, as lines of name and value. */
 final class Identity {
     private static final int FORMAT = 1;
 
@@ -25,7 +25,7 @@ final class Identity {
         this.peer = peer;
     }
 
-    /** Reads the file, or makes it for this voter. */
+    /** Reads the file, or creates it for this voter. */
     static Identity of(Path file, Peer self) throws IOException, StoreException {
         if (!Files.exists(file)) {
             var identity = new Identity(file, self);
@@ -40,11 +40,10 @@ final class Identity {
         }
         var found = lines.getOrDefault("peer", "");
         if (!format.equals(Integer.toString(FORMAT)) || found.isEmpty()) {
-            throw new StoreException(file + " is damaged: it has no format or no peer");
+            throw new StoreException(file + " is damaged: the format or peer line is missing or invalid");
         }
         if (!found.equals(self.toString())) {
-            throw new StoreException("the data folder " + file.getParent() + " belongs to " + found + ", not to " + self
-                    + ": a copied folder must not vote twice");
+            throw new StoreException("the data directory " + file.getParent() + " belongs to " + found + ", not to " + self + ": using a copied directory could let a manager vote twice");
         }
         var identity = new Identity(file, self);
         identity.opened = lines.getOrDefault("opened", "").equals("yes");
@@ -79,7 +78,7 @@ final class Identity {
         }
     }
 
-    /** Whether the cluster went on without this log. */
+    /** Whether the cluster has moved on without this log. */
     synchronized boolean overtaken() {
         return overtaken;
     }
@@ -89,7 +88,7 @@ final class Identity {
         write();
     }
 
-    /** There is no log any more. */
+    /** Records that the log has been removed. */
     synchronized void markEmpty() throws IOException {
         opened = false;
         overtaken = false;
@@ -100,7 +99,7 @@ final class Identity {
         return givenUp.contains(other);
     }
 
-    /** This voter goes on without those. */
+    /** Records that this voter continues without the given voters. */
     synchronized void giveUp(Collection<String> others) throws IOException {
         if (givenUp.addAll(others)) {
             write();

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Optional;
 
 /*
- * An older manager wrote its one key as a line of hexadecimal digits; that is read as well. Otherwise:
+ * Older managers wrote their single key as one line of hexadecimal digits, which is still accepted. The current format:
  *
  *   format 2
  *   locked no | locked yes
- *   key ID KEY          the one that seals; KEY in hexadecimal, in clear or sealed with the unlock key
- *   key ID KEY          older ones that something on the disk is still sealed with
+ *   key ID KEY          the current key; KEY is hexadecimal, in plaintext or encrypted with the unlock key
+ *   key ID KEY          older keys that data on disk still uses
  *
- * The file is always replaced as a whole, so whatever changes in it, keys and lock, changes in one step.
+ * The file is always replaced as a whole, so the keys and the lock change atomically.
  */
-/** The file with a manager's data keys, in clear or sealed with an unlock key. */
+/** The file with a manager's data keys, in plaintext or encrypted with an unlock key. */
 final class KeyFile {
     private static final String FORMAT = "format ";
     private static final int NEWEST = 2;
@@ -35,30 +35,30 @@ final class KeyFile {
         this.file = file;
     }
 
-    /** What the file holds. */
+    /** The contents of the file. */
     sealed interface Content {
         record Missing() implements Content {}
 
-        /** The keys, the one that seals first. */
+        /** The plaintext keys, with the current key first. */
         record Open(List<Bytes> keys) implements Content {
             public Open {
                 keys = List.copyOf(keys);
             }
 
-            /** Without the keys. */
+            /** Omits the keys. */
             @Override
             public String toString() {
                 return "Open[" + keys.size() + "]";
             }
         }
 
-        /** By the id of the key inside. */
+        /** The encrypted keys, each with its ID. */
         record Locked(List<Sealed> keys) implements Content {
             public Locked {
                 keys = List.copyOf(keys);
             }
 
-            /** The keys again; empty when the unlock key is another. */
+            /** Decrypts the keys. Returns empty if the unlock key is wrong. */
             Optional<List<Bytes>> open(UnlockKey unlockKey) {
                 var by = new Sealing(unlockKey.key().toArray());
                 var opened = new ArrayList<Bytes>();
@@ -74,7 +74,7 @@ final class KeyFile {
         }
     }
 
-    /** One key, sealed. */
+    /** One encrypted key. */
     record Sealed(String id, Bytes sealed) {}
 
     private static byte[] context(String id) {
@@ -96,11 +96,11 @@ final class KeyFile {
             }
             if (!lines.getFirst().equals(FORMAT + NEWEST)) {
                 throw new StoreException(
-                        "the key " + file + " was written by a newer version of stackctl: upgrade this node");
+                        "the key file " + file + " was written by a newer version of stackctl: upgrade this node");
             }
             return read(lines);
         } catch (IOException failed) {
-            throw new StoreException("the key " + file + " cannot be read: " + failed.getMessage(), failed);
+            throw new StoreException("cannot read the key file " + file + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -142,7 +142,7 @@ final class KeyFile {
         return key;
     }
 
-    /** No cause: it would quote the key. */
+    /** The exception has no cause, because the cause would quote the key. */
     private Bytes bytes(String digits) throws StoreException {
         try {
             return Bytes.of(HexFormat.of().parseHex(digits));
@@ -152,10 +152,10 @@ final class KeyFile {
     }
 
     private StoreException damaged() {
-        return new StoreException("the key " + file + " is damaged: bring it back from where it was kept");
+        return new StoreException("the key file " + file + " is damaged; restore it from a copy");
     }
 
-    /** Returns when the keys are on the disk, whole; before, those of before are. */
+    /** Replaces the file atomically, and returns once the new keys are on disk. */
     void write(List<Bytes> keys, Optional<UnlockKey> lock) throws IOException {
         var text = new StringBuilder(FORMAT + NEWEST + "\n");
         text.append(lock.isPresent() ? LOCKED : OPEN).append('\n');

@@ -7,12 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * Managers that were given up when this one went on alone are back with what they knew: they would take its log from it.
- * Others lead a cluster that has this manager as one of many, while its own log says that it is the only one: then the log
- * is an old copy, for nobody is elected beside a manager that decides alone. Both logs have gone on, and raft cannot join
- * them; so this one gives up its own.
+ * Two kinds of leader are refused. A manager that was abandoned when this manager recovered the cluster alone may
+ * return with its old state, and would overwrite this log. Or another manager leads a cluster that includes this one,
+ * while this log says that this manager is the only voter. This log is then an old copy, because no other leader can be
+ * elected alongside a sole voter. The logs have diverged and Raft cannot merge them, so this manager discards its own.
  */
-/** Which leaders a manager listens to. */
+/** Decides which leaders a manager accepts. */
 final class KnownLeaders implements Leaders {
     private static final Logger LOG = LoggerFactory.getLogger(KnownLeaders.class);
 
@@ -31,7 +31,7 @@ final class KnownLeaders implements Leaders {
     @Override
     public Optional<String> refusal(String from, Claim claim) throws InvalidProtocolBufferException {
         if (isGivenUp(from)) {
-            return Optional.of("went on without " + from);
+            return Optional.of("recovered the cluster without " + from);
         }
         if (!voters.alone()) {
             return Optional.empty();
@@ -42,11 +42,12 @@ final class KnownLeaders implements Leaders {
             return Optional.of("is the only voter");
         }
         if (term < own) {
-            // Raft answers with the newer term; the other comes back with one that is newer still, or never led.
+            // Raft responds with the newer term. The caller then either returns with an even newer term or was never
+            // the leader.
             return Optional.empty();
         }
         overtakenBy(from);
-        return Optional.of("has an old log, and begins anew");
+        return Optional.of("has an outdated Raft log and will discard it");
     }
 
     private boolean isGivenUp(String from) {
@@ -54,11 +55,10 @@ final class KnownLeaders implements Leaders {
     }
 
     private void overtakenBy(String leader) {
-        LOG.warn("{} leads this cluster, and the log of this manager does not know it", leader);
+        LOG.warn("{} is the leader of this cluster, but is not in this manager's Raft log", leader);
         try {
             folder.overtaken();
-            trouble.report(new StoreException("its log is an old copy: the cluster has gone on with " + leader
-                    + ". The next start takes what the other managers have; what was written here alone is given up"));
+            trouble.report(new StoreException("this manager's Raft log is an outdated copy: the cluster has continued under leader " + leader + ". On the next start, this manager replicates the state from the other managers and discards " + "changes that were written only here"));
         } catch (StoreException unwritable) {
             trouble.report(unwritable);
         }

@@ -9,7 +9,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** Finds out why raft did not start; it says only that it did not, and writes the cause to its log. */
+/** Determines why Raft failed to start. jraft reports only the failure, and writes the cause to its own log output. */
 final class LogDiagnosis {
     private LogDiagnosis() {}
 
@@ -17,11 +17,10 @@ final class LogDiagnosis {
         try (var options = RocksSettings.database();
                 var columns = RocksSettings.columns()) {
             open(options, folder.logFolder(), RocksSettings.families(columns));
-            return space.explain("raft cannot start");
+            return space.explain("cannot start Raft");
         } catch (RocksDBException failed) {
             return new StoreException(
-                    "the log in " + folder.logFolder() + " cannot be opened: " + failed.getMessage()
-                            + ". Restore the data folder from a copy, or empty it and join the cluster again",
+                    "cannot open the Raft log in " + folder.logFolder() + ": " + failed.getMessage() + ". Restore the data directory from a copy, or empty it and rejoin the cluster",
                     failed);
         }
     }

@@ -11,16 +11,16 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /*
- *   1 byte    format of this envelope
- *   8 bytes   id of the key
+ *   1 byte    envelope format
+ *   8 bytes   key ID
  *   8 bytes   index
  *   8 bytes   term
- *   the rest  jraft's own form of the entry, sealed; all of the above is authenticated with it
+ *   the rest  jraft's encoding of the entry, encrypted, with all of the above as associated data
  */
 /**
- * Encrypts each entry of the log on its way to the disk, bound to its index and term. The key lies beside the data in a
- * file that only the owner reads: this protects copies of the log and of disks that come without the key, and nothing
- * more. Whoever reads the key reads the log.
+ * Encrypts each Raft log entry before it is written to disk, bound to its index and term. The key is stored next to the
+ * data in a file that only its owner can read. This protects only copies of the log or disk that lack the key: anyone
+ * who can read the key can read the log.
  */
 final class LogEncryption implements LogEntryCodecFactory {
     private static final byte ENVELOPE = 1;
@@ -29,7 +29,7 @@ final class LogEncryption implements LogEntryCodecFactory {
 
     private final Sealings keys;
     private final Trouble trouble;
-    /** The last entry without a key that was read while the storage opened. */
+    /** The index of the last entry with an unknown key that was read while the storage was opening. */
     private volatile long lastWithoutKey = NOT_OPENING;
 
     LogEncryption(Sealings keys, Trouble trouble) {
@@ -38,15 +38,16 @@ final class LogEncryption implements LogEntryCodecFactory {
     }
 
     /**
-     * The storage begins to open, and reads entries meanwhile. jraft moves the beginning of the log first, and deletes what
-     * was in front of it later. A manager that was killed in between still has configurations there, and jraft reads them
-     * at the next start, when their key may be gone: they count for nothing, for the snapshot has what they said.
+     * Called before the storage opens, during which it reads entries. jraft advances the start of the log first and
+     * deletes the earlier entries later. A manager killed in between still has configuration entries there, and jraft
+     * reads them at the next start, when their key may be gone. They can be ignored, because the snapshot has their
+     * contents.
      */
     void opening() {
         lastWithoutKey = 0;
     }
 
-    /** The storage is open, and its log begins there: from now on each entry has to have its key. */
+    /** Called once the storage is open. From {@code firstIndex} on, every entry must have a known key. */
     void opened(long firstIndex) {
         long last = lastWithoutKey;
         lastWithoutKey = NOT_OPENING;
@@ -76,7 +77,10 @@ final class LogEncryption implements LogEntryCodecFactory {
                 .array();
     }
 
-    /** Fails loudly where jraft's own decoders return nothing: jraft would log a configuration entry away, and go on. */
+    /**
+     * Throws where jraft's own decoders return null, because jraft would only log an unreadable configuration entry and
+     * continue.
+     */
     @Override
     public LogEntryDecoder decoder() {
         var plain = LogEntryV2CodecFactory.getInstance().decoder();
@@ -91,13 +95,12 @@ final class LogEncryption implements LogEntryCodecFactory {
 
     private LogEntry decode(byte[] bytes, LogEntryDecoder plain) throws StoreException {
         if (bytes.length < HEADER) {
-            throw new StoreException("an entry of the log is damaged: it has " + bytes.length + " bytes");
+            throw new StoreException("a Raft log entry is damaged: it has only " + bytes.length + " bytes");
         }
         var buffer = ByteBuffer.wrap(bytes);
         int envelope = Byte.toUnsignedInt(buffer.get());
         if (envelope > ENVELOPE) {
-            throw new StoreException("the log was written by a newer version of stackctl (envelope " + envelope
-                    + "): upgrade this node");
+            throw new StoreException("the Raft log was written by a newer version of stackctl (envelope " + envelope + "): upgrade this node");
         }
         var key = new byte[Sealing.ID_BYTES];
         buffer.get(key);
@@ -115,13 +118,12 @@ final class LogEncryption implements LogEntryCodecFactory {
         if (entry.isEmpty()
                 || entry.get().getId().getIndex() != index
                 || entry.get().getId().getTerm() != term) {
-            throw new StoreException("entry " + index + " of the log is damaged: restore the data folder from a copy");
+            throw new StoreException("Raft log entry " + index + " is damaged: restore the data directory from a copy");
         }
         return entry.get();
     }
 
     private static StoreException noKey(long index) {
-        return new StoreException("entry " + index + " of the log is damaged, or sealed with another key than the "
-                + "one beside it: restore the data folder from one copy");
+        return new StoreException("Raft log entry " + index + " is damaged or was encrypted with a key that is not in the key file: restore the whole data " + "directory from a single copy");
     }
 }

@@ -7,21 +7,21 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * What an entry of the log holds: the number of the format in two bytes, then the transaction. Snapshots use the same
- * numbers. A manager writes a format only when all of them read it, and stops at a higher one than it knows.
+ * Encodes a Raft log entry: a two-byte format number, then the transaction. Snapshots use the same numbers. A manager
+ * writes a format only when all managers can read it, and stops at a format newer than it knows.
  */
 public final class LogFormat {
     private static final int CURRENT = 6;
 
     /**
-     * The highest format that this version reads; a node announces it in its description. The property is for tests of
-     * upgrades: it makes this build one of another number.
+     * The highest format that this version reads, which a node announces in its description. Upgrade tests set the
+     * system property to simulate another version.
      */
     public static final int HIGHEST = Integer.getInteger("stackctl.log-format", CURRENT);
 
     private LogFormat() {}
 
-    /** {@code format}: what the cluster writes, which every manager reads. */
+    /** {@code format} is the cluster's current format, which every manager can read. */
     static byte[] encode(Transaction transaction, int format) {
         var message = TransactionCodec.toBytes(transaction);
         return ByteBuffer.allocate(Short.BYTES + message.length)
@@ -40,7 +40,7 @@ public final class LogFormat {
 
     static void check(int format, String what) throws DecodeException {
         if (format < 1) {
-            throw new DecodeException(what + " is damaged: it has the format number " + format);
+            throw new DecodeException(what + " is damaged: invalid format number " + format);
         }
         if (format > HIGHEST) {
             throw DecodeException.fromNewerVersion(what + " (format " + format + ")");

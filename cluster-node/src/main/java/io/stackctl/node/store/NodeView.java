@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The raft node as its state machine sees it, and what the state machine tells. */
+/** Connects the state machine to the Raft node. */
 final class NodeView implements ClusterStateMachine.Raft {
     private static final Logger LOG = LoggerFactory.getLogger(NodeView.class);
 
@@ -19,7 +19,7 @@ final class NodeView implements ClusterStateMachine.Raft {
     private final Consumer<Closure> snapshot;
     private final CertifyingSnapshots certifying;
 
-    /** {@code snapshot}: takes one, while the store is open. */
+    /** {@code snapshot} takes a snapshot if the store is open. */
     NodeView(DataFolder folder, Node node, Peer self, Consumer<Closure> snapshot) {
         this.folder = folder;
         this.node = node;
@@ -28,12 +28,12 @@ final class NodeView implements ClusterStateMachine.Raft {
         this.certifying = new CertifyingSnapshots(self.node(), snapshot);
     }
 
-    /** The log is cut up to the snapshot before it. */
+    /** The log is then truncated up to the previous snapshot. */
     @Override
     public void takeSnapshot() {
         snapshot.accept(status -> {
             if (!status.isOk()) {
-                LOG.info("no snapshot: {}", status.getErrorMsg());
+                LOG.info("snapshot was not taken: {}", status.getErrorMsg());
             }
         });
     }
@@ -53,7 +53,7 @@ final class NodeView implements ClusterStateMachine.Raft {
         certifying.applied(state);
     }
 
-    /** From now on the data has to be there: this manager's vote counts. */
+    /** Once this manager is a voter, its data must exist at every later start. */
     @Override
     public void voters(List<Peer> voters) throws StoreException {
         if (voters.contains(self)) {
@@ -61,7 +61,9 @@ final class NodeView implements ClusterStateMachine.Raft {
         }
     }
 
-    /** Raft still asks for snapshots that were due when it began to close, and no longer says then where it stands. */
+    /**
+     * During shutdown, jraft still requests snapshots that were already due, but no longer reports its applied index.
+     */
     @Override
     public OptionalLong lastApplied() {
         try {

@@ -5,20 +5,23 @@ import java.security.GeneralSecurityException;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** What an operator keeps to read a backup. */
+/** The passphrase that encrypts a backup. */
 public record Passphrase(String text) {
     public Passphrase {
         if (text.length() < DisasterLimits.PASSPHRASE_LEAST) {
             throw new IllegalArgumentException(
-                    "a passphrase has " + DisasterLimits.PASSPHRASE_LEAST + " characters at least");
+                    "the passphrase must have at least " + DisasterLimits.PASSPHRASE_LEAST + " characters");
         }
         if (text.length() > DisasterLimits.PASSPHRASE_MOST) {
             throw new IllegalArgumentException(
-                    "a passphrase has " + DisasterLimits.PASSPHRASE_MOST + " characters at most");
+                    "the passphrase must have at most " + DisasterLimits.PASSPHRASE_MOST + " characters");
         }
     }
 
-    /** Slow on purpose, in proportion to the rounds: whoever has the file guesses no faster. */
+    /**
+     * Derives the key. Deliberately slow, in proportion to the rounds, to slow down guessing by anyone who has the
+     * file.
+     */
     byte[] key(byte[] salt, int rounds) {
         var spec = new PBEKeySpec(text.toCharArray(), salt, rounds, Sealing.KEY_BYTES * Byte.SIZE);
         try {
@@ -26,7 +29,7 @@ public record Passphrase(String text) {
                     .generateSecret(spec)
                     .getEncoded();
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JDK derives keys from passphrases", impossible);
+            throw new IllegalStateException("PBKDF2 is not available", impossible);
         } finally {
             spec.clearPassword();
         }

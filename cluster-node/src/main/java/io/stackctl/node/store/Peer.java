@@ -5,16 +5,16 @@ import io.stackctl.cluster.NodeId;
 import java.util.Optional;
 
 /**
- * A voter of the log: a node, and how many disks it has had. A wiped node comes back with a higher incarnation, because
- * a voter must never forget its vote. The name is logical; where the node is reached stands in the state.
+ * A Raft voter: a node and its incarnation. A wiped node returns with a higher incarnation, because a voter must never
+ * forget its vote. The name is logical; the node's address is in the cluster state.
  */
 public record Peer(NodeId node, int incarnation) {
-    /** jraft wants a port in every peer's name; ours means nothing. */
+    /** jraft requires a port in every peer name. This one has no meaning. */
     private static final int PORT = 1;
 
     public Peer {
         if (incarnation < 1 || !node.value().matches("[A-Za-z0-9_-]+")) {
-            throw new IllegalArgumentException("no name for a voter: " + node + " " + incarnation);
+            throw new IllegalArgumentException("invalid voter name: " + node + " " + incarnation);
         }
     }
 
@@ -28,7 +28,7 @@ public record Peer(NodeId node, int incarnation) {
         return new Peer(new NodeId(name.substring(0, dot)), Integer.parseInt(name.substring(dot + 1)));
     }
 
-    /** The peer of that name; empty for what is none. */
+    /** Parses a peer name; empty if it is invalid. */
     static Optional<Peer> named(String name) {
         return name.matches("[A-Za-z0-9_-]+\\.[1-9][0-9]{0,8}")
                 ? Optional.of(of(new PeerId(name, PORT)))

@@ -5,8 +5,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * SIGUSR2 stays with the JVM, whose flight recorder stops threads with it. jraft takes it when its node is loaded, to write
- * files into the working folder: a recording would find next to nothing, and fill the folder.
+ * Keeps SIGUSR2 for the JVM, whose flight recorder uses it to suspend threads. jraft installs its own handler when its
+ * node class loads, to write dump files to the working directory. A recording would then capture almost nothing and
+ * fill the directory.
  */
 final class ProfilerSignal {
     private static final Logger LOG = LoggerFactory.getLogger(ProfilerSignal.class);
@@ -17,7 +18,7 @@ final class ProfilerSignal {
 
     private ProfilerSignal() {}
 
-    /** Makes sure that the JVM has it; giving it back, once in a process, is this class's initialisation. */
+    /** Triggers this class's initializer, which restores the JVM's handler once per process. */
     static void keep() {}
 
     private static void loadRaft() {
@@ -29,11 +30,14 @@ final class ProfilerSignal {
                 handle(before);
             }
         } catch (ReflectiveOperationException unavailable) {
-            LOG.debug("SIGUSR2 goes to jraft", unavailable);
+            LOG.debug("cannot keep jraft from handling SIGUSR2", unavailable);
         }
     }
 
-    /** Says who has handled the signal until now. By name, because the compiler warns of sun.misc wherever it stands. */
+    /**
+     * Installs the handler and returns the previous one. Uses reflection because the compiler warns about every use of
+     * sun.misc.
+     */
     static Object handle(Object handler) throws ReflectiveOperationException {
         var signals = Class.forName("sun.misc.Signal");
         var signal = signals.getConstructor(String.class).newInstance("USR2");

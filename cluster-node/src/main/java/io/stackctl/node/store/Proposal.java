@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One proposal on its way through the log. Applying it completes the outcome; everything else that ends it leaves its
- * fate open, because jraft gives the same error to a proposal that never entered the log and to one that did when
- * leadership went.
+ * One pending proposal. Applying it completes the outcome. Any other ending leaves the outcome unknown, because jraft
+ * reports the same error for a proposal that never entered the log and for one that entered it before leadership was
+ * lost.
  */
 final class Proposal implements Closure {
     private static final Logger LOG = LoggerFactory.getLogger(Proposal.class);
@@ -26,17 +26,17 @@ final class Proposal implements Closure {
         this.rehearsal = rehearsal;
     }
 
-    /** What was found out before it was proposed: nobody has to do that again while the state is the same. */
+    /** Returns the result computed before proposing, which can be reused while the state is unchanged. */
     Rehearsal.Passed rehearsal() {
         return rehearsal;
     }
 
     /**
-     * Waits for the outcome. A disk may hang for longer than anybody's patience: as long as this manager leads, only the
-     * log can tell what becomes of the proposal, and nothing else may be proposed before. Giving up would leave the
-     * cluster without a leader until the next election, which a lone manager never holds.
+     * Waits for the outcome without a deadline while this manager is the leader. A disk can hang indefinitely, only the
+     * log can decide the proposal, and nothing else may be proposed until then. Giving up would leave the cluster
+     * without a leader until the next election, which a single manager never holds.
      *
-     * @param patience after which it is asked whether this manager still leads, and told that the log hangs
+     * @param patience the interval after which to check leadership and warn that the log is stalled
      */
     Proposed await(Duration patience, BooleanSupplier leads) throws InterruptedException {
         boolean told = false;
@@ -45,16 +45,16 @@ final class Proposal implements Closure {
                 return outcome.get(patience.toNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException late) {
                 if (!leads.getAsBoolean()) {
-                    return new Proposed.Unknown("no answer within " + patience.toSeconds() + " s");
+                    return new Proposed.Unknown("no response within " + patience.toSeconds() + " s");
                 }
                 if (!told) {
                     told = true;
                     LOG.warn(
-                            "the log has taken no entry for {} s: the disk of the data folder hangs",
+                            "the Raft log has accepted no entry for {} s: the disk that holds the data directory is not responding",
                             patience.toSeconds());
                 }
             } catch (ExecutionException impossible) {
-                throw new IllegalStateException("a proposal never fails", impossible);
+                throw new IllegalStateException("a proposal unexpectedly completed with an exception", impossible);
             }
         }
     }

@@ -2,23 +2,23 @@ package io.stackctl.node.store;
 
 import io.stackctl.cluster.Revision;
 
-/** What became of a proposal. */
+/** The outcome of a proposal. */
 public sealed interface Proposed {
-    /** It is in the log for ever, and {@link Store#state()} has at least this revision. */
+    /** The proposal is committed, and {@link Store#state()} is at this revision or later. */
     record Applied(Revision revision) implements Proposed {}
 
-    /** It is in the log but was computed from another revision: it changed nothing, on all managers alike. */
+    /** The proposal is in the log but was based on another revision, so it changed nothing on any manager. */
     record Stale(Revision expected, Revision actual) implements Proposed {}
 
-    /** This manager does not lead in that term; nothing entered the log. */
+    /** This manager is not the leader in that term. Nothing entered the log. */
     record NotLeader() implements Proposed {}
 
     /**
-     * Nothing entered the log because it could not be read back or applied from there: too large, or a fault of ours.
-     * Proposing it again ends the same way.
+     * Nothing entered the log, because the entry could not be read back or applied: it is too large, or there is a bug.
+     * Retrying gives the same result.
      */
     record Refused(String why) implements Proposed {}
 
-    /** It may or may not become part of the log. Only a later state tells; the proposer must stop. */
+    /** The proposal may or may not be committed. Only a later state can tell, so the proposer must stop. */
     record Unknown(String why) implements Proposed {}
 }

@@ -4,61 +4,68 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Who votes on what the log takes, and who leads. The changes are for the leader alone, and one at a time. */
+/** The Raft voters and their leader. Only the leader can change the voters, one change at a time. */
 public interface Quorum {
-    /** Who leads, as far as this manager knows. */
+    /** Returns the leader, as far as this manager knows. */
     Optional<Peer> leader();
 
-    /** The managers that vote, as far as this manager knows. */
+    /** Returns the voting managers, as far as this manager knows. */
     List<Peer> voters();
 
-    /** The voters, and those that would be again if a change that is not decided yet came to nothing. */
+    /** Returns the voters, plus the managers that would be voters again if a pending membership change failed. */
     List<Peer> counting();
 
-    /** Whether this manager went on alone without that one, and for good. */
+    /** Whether this manager permanently abandoned the other voter when it recovered the cluster alone. */
     boolean gaveUp(Peer other);
 
-    /** The voters that answered this leader a moment ago, itself among them; empty when it does not lead. */
+    /**
+     * Returns the voters that recently responded to this leader, including itself; empty if this manager is not the
+     * leader.
+     */
     List<Peer> answering();
 
     /**
-     * Makes a manager a voter, once it has caught up with the log. What passes by itself (another change under way, a
-     * manager that is still catching up) is tried again.
+     * Adds a manager as a voter once it has caught up with the log. Retries on transient failures, such as another
+     * change in progress or a manager that is still catching up.
      */
     Voted add(Peer voter, Duration limit) throws InterruptedException;
 
-    /** Takes a voter out. A leader that takes itself out stops leading. */
+    /** Removes a voter. A leader that removes itself steps down. */
     Voted remove(Peer voter, Duration limit) throws InterruptedException;
 
-    /** Gives the lead to another voter that has the whole log; false when there is none, or none took it in time. */
+    /**
+     * Transfers leadership to another voter that has the whole log. Returns false if there is none, or none took over
+     * in time.
+     */
     boolean handOver(Duration limit) throws InterruptedException;
 
     /**
-     * Makes this manager the only voter, without asking the others: for when most of them are gone for good. It leads soon
-     * after, and everything in its log counts. Voters that live after all, and are a majority, go on without it.
+     * Makes this manager the only voter without consulting the others, for use when the quorum is permanently lost. It
+     * soon becomes the leader, and its whole log is committed. If a majority of the old voters is in fact alive, they
+     * continue without it.
      */
     Voted standAlone();
 
     /**
-     * Waits until this manager's state holds everything that was acknowledged anywhere before the call: what is read
-     * then is no older than the question. False when no majority answered in time.
+     * Waits until this manager's state includes everything acknowledged anywhere before the call, so that a following
+     * read is linearizable. Returns false if no quorum responded in time.
      */
     boolean awaitFresh(Duration limit) throws InterruptedException;
 
     /**
-     * Whether this manager leads, and a majority said so after the call began: then no other was elected before it. False
-     * when that is not certain in time.
+     * Whether this manager is the leader, as confirmed by a quorum after the call began, so that no other leader was
+     * elected before the call. Returns false if that is not confirmed in time.
      */
     boolean confirmLead(Duration limit) throws InterruptedException;
 
-    /** What became of a change of the voters. */
+    /** The outcome of a membership change. */
     sealed interface Voted {
         record Done() implements Voted {}
 
-        /** Ask the leader. */
+        /** The change must be sent to the leader. */
         record NotLeader() implements Voted {}
 
-        /** Nothing changed, or it is not known; {@code why} is raft's sentence. */
+        /** Nothing changed, or the outcome is unknown. {@code why} is Raft's error message. */
         record Failed(String why) implements Voted {}
     }
 }

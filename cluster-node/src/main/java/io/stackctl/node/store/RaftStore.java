@@ -32,30 +32,31 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The store on disk, replicated with raft. One manager alone is a raft group of one. */
+/** The on-disk store, replicated with Raft. A single manager is a Raft group of one. */
 public final class RaftStore implements Store {
-    /** As often does a leader speak in the time after which it is replaced when it is silent. */
+    /** The number of heartbeats that a leader sends per election timeout. */
     public static final int HEARTBEATS_OF_ELECTION = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftStore.class);
     private static final String GROUP = "stackctl";
-    /** A snapshot goes to another manager piece by piece, each after the answer to the one before. */
+    /** A snapshot is sent to another manager in chunks of this size, one round trip each. */
     private static final int SNAPSHOT_PIECE_BYTES = 1 << 20;
 
     private final Settings settings;
     private final FatalExit fatal;
     private final Optional<DataKeys> keys;
     private volatile @Nullable Running running;
-    /** Kept when the store is closed: whoever still reads then reads nothing that is older than what it waited for. */
+    /** Kept after the store is closed, so that a late reader never sees a state older than the one it waited for. */
     private volatile @Nullable ClusterStateMachine machine;
 
     /**
-     * @param folder of this voter's data; made at the first start, held by one process at a time
-     * @param founders who votes in a new cluster, this one among them; empty for a manager that joins. Without meaning
-     *     once there is a log
-     * @param channels the ways to the other managers
-     * @param sync what reaches the disk before it counts: everything, but for tests that prove the proofs
-     * @param beforeWrite runs before entries go to the log: nothing, but for tests of disks that take their time
+     * @param folder this voter's data directory; created at the first start and locked by one process at a time
+     * @param founders the voters of a new cluster, including this one; empty for a joining manager. Ignored once a log
+     *     exists
+     * @param channels the channels to the other managers
+     * @param sync what is synced to disk before it is acknowledged; everything, except in tests that validate the
+     *     durability tests
+     * @param beforeWrite runs before entries are written to the log; does nothing except in tests of slow disks
      */
     record Settings(
             Path folder,
@@ -74,13 +75,13 @@ public final class RaftStore implements Store {
         }
     }
 
-    /** What a write waits for. */
+    /** Which writes are synced to disk. */
     enum Sync {
         ALL,
         NOT_THE_LOG
     }
 
-    /** What is there between start and close. */
+    /** The resources that exist between start and close. */
     private record Running(
             DataFolder folder,
             Node node,
@@ -89,7 +90,7 @@ public final class RaftStore implements Store {
             StorageFactory storage,
             PeerChannels channels,
             Trouble trouble) {
-        /** Until then raft reads its log: it knows nothing of itself, and takes no calls. */
+        /** Until this is true, Raft is still reading its log, does not know its own state and accepts no calls. */
         boolean begun() {
             return node.getNodeState() != State.STATE_UNINITIALIZED;
         }
@@ -104,7 +105,7 @@ public final class RaftStore implements Store {
         }
     }
 
-    /** {@code keys}: of the folder; empty to have them read at the start. */
+    /** {@code keys} are the directory's keys; if empty, they are read at startup. */
     RaftStore(Settings settings, Optional<DataKeys> keys, FatalExit fatal) {
         this.settings = settings;
         this.keys = keys;
@@ -115,13 +116,13 @@ public final class RaftStore implements Store {
         this(settings, Optional.empty(), fatal);
     }
 
-    /** The store of the manager that founds a cluster, or did. */
+    /** Returns the store of the manager that creates, or created, the cluster. */
     public static RaftStore ofFounder(Path folder, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
         var settings = new Settings(folder, self, List.of(self), channels, SnapshotRule.NORMAL, Sync.ALL);
         return new RaftStore(settings, Optional.of(keys), fatal);
     }
 
-    /** The store of a manager that joins a cluster, or did: it waits until the leader has made it a voter. */
+    /** Returns the store of a manager that joins, or joined, a cluster. It waits until the leader makes it a voter. */
     public static RaftStore ofJoiner(Path folder, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
         var settings = new Settings(folder, self, List.of(), channels, SnapshotRule.NORMAL, Sync.ALL);
         return new RaftStore(settings, Optional.of(keys), fatal);
@@ -148,7 +149,7 @@ public final class RaftStore implements Store {
         var storage = new StorageFactory(folder.keys(), trouble, space, settings.beforeWrite);
         var seal = new SnapshotSeal(folder.keys(), SnapshotFile.NAME);
         var peer = settings.self.id();
-        // jraft wants to know that calls for this peer can come in; they do so through the daemon's server.
+        // jraft requires a registered address for this peer, although calls arrive through the daemon's server.
         NodeManager.getInstance().addAddress(peer.getEndpoint());
         var node = RaftServiceFactory.createRaftNode(GROUP, peer);
         var raft = new NodeView(
@@ -176,13 +177,12 @@ public final class RaftStore implements Store {
         }
     }
 
-    /** A voter that finds itself in no list of voters would wait for ever; a damaged list is the likely cause. */
+    /** A voter that is missing from its own voter list would wait forever. The likely cause is a damaged list. */
     private static void checkVoter(Node node, DataFolder folder) throws StoreException {
         var voters = ((NodeImpl) node).getCurrentConf();
         var self = node.getNodeId().getPeerId();
         if (folder.wasOpened() && !voters.contains(self)) {
-            throw new StoreException("the data in " + folder + " lists the managers " + voters + " and not this one, "
-                    + self + ": it is damaged, or this node was removed from the managers");
+            throw new StoreException("the data in " + folder + " lists the managers " + voters + " but not this manager, " + self + ": the data is damaged, or this node was removed as a manager");
         }
     }
 
@@ -194,7 +194,7 @@ public final class RaftStore implements Store {
                 return;
             }
         } catch (RuntimeException failed) {
-            trouble.report(new StoreException("raft cannot start: " + failed, failed));
+            trouble.report(new StoreException("cannot start Raft: " + failed, failed));
         }
         running = null;
         storage.abandon();
@@ -214,7 +214,7 @@ public final class RaftStore implements Store {
         raft.setMaxByteCountPerRpc(SNAPSHOT_PIECE_BYTES);
         options.setElectionTimeoutMs((int) RaftLimits.ELECTION_TIMEOUT.toMillis());
         options.setCatchupMargin(StoreLimits.RAFT_CATCH_UP);
-        // We take snapshots by what was written, never by the clock.
+        // Snapshots are triggered by the amount written, never by time.
         options.setSnapshotIntervalSecs(0);
         options.setInitialConf(
                 new Configuration(settings.founders.stream().map(Peer::id).toList()));
@@ -258,7 +258,7 @@ public final class RaftStore implements Store {
         return proposal.await(StoreLimits.PROPOSAL_WAIT, () -> now.machine.leaderTerm() == term);
     }
 
-    /** Who votes and leads; empty until the log is open, and after the end. */
+    /** Returns the voters and leader; empty before the log is open and after the store is closed. */
     public Optional<Quorum> quorum() {
         return begun().map(Running::voters);
     }
@@ -267,16 +267,16 @@ public final class RaftStore implements Store {
         return Optional.ofNullable(running).filter(Running::begun);
     }
 
-    /** What other managers call; served for as long as they may reach this one. */
+    /** Returns the gRPC service that other managers call. It is served for as long as they may reach this manager. */
     public BindableService service() {
         return new RaftService(settings.self.toString(), () -> begun().map(Running::served));
     }
 
     /**
-     * Has a snapshot take the place of what older keys sealed, and forgets those keys. A step of a few that this may take:
-     * the log is cut only up to the snapshot before.
+     * Replaces the data encrypted with older keys by a snapshot, and drops those keys. This can take several calls,
+     * because the log is truncated only up to the previous snapshot.
      *
-     * @return whether the newest key is the only one that is left
+     * @return whether only the newest key remains
      */
     public boolean supersedeOlderKeys() throws IOException, InterruptedException {
         var now = running;
@@ -294,9 +294,9 @@ public final class RaftStore implements Store {
     }
 
     /**
-     * Has the newest state in a snapshot: what is there when the store starts again, before the log is gone through.
+     * Saves the newest state in a snapshot, so that it is available at the next start before the log is replayed.
      *
-     * @return whether it is on the disk
+     * @return whether the snapshot is on disk
      */
     public boolean keepState() throws InterruptedException {
         var now = running;
@@ -311,14 +311,14 @@ public final class RaftStore implements Store {
         } catch (TimeoutException late) {
             return false;
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("a status is never exceptional", impossible);
+            throw new IllegalStateException("a snapshot unexpectedly completed with an exception", impossible);
         }
     }
 
     private static boolean dropOlder(Running now) throws IOException {
         boolean dropped = now.folder.keys().dropOlder(now.storage.firstIndex(), now.folder.keysOfSnapshots());
         if (dropped) {
-            LOG.info("log and snapshots are sealed with the new key alone");
+            LOG.info("the Raft log and snapshots are now encrypted only with the new key");
         }
         return dropped;
     }
@@ -335,7 +335,7 @@ public final class RaftStore implements Store {
         now.folder.close();
     }
 
-    /** The others would only notice after a silence; so they go on at once. */
+    /** Transfers leadership, so that the other managers need not wait for the election timeout. */
     private static void handOver(Running now) {
         if (now.machine.leaderTerm() == ClusterStateMachine.NOT_LEADING
                 || now.voters().voters().size() < 2) {
@@ -343,7 +343,7 @@ public final class RaftStore implements Store {
         }
         try {
             boolean taken = now.voters().handOver(StoreLimits.HAND_OVER);
-            LOG.info("{}", taken ? "another manager leads" : "nobody took the lead in time");
+            LOG.info("{}", taken ? "transferred leadership to another manager" : "no other manager took over leadership in time");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -11,18 +11,18 @@ import io.stackctl.wire.TransactionCodec;
 import java.util.Optional;
 
 /**
- * What every manager will do with a transaction, done once before it is proposed. A committed entry that cannot be
- * decoded or applied stops every manager for good, so it must not get into the log.
+ * A dry run of a transaction before it is proposed. A committed entry that cannot be decoded or applied stops every
+ * manager permanently, so it must never enter the log.
  */
 sealed interface Rehearsal {
     /**
-     * The bytes of the entry; they come back equal, and apply.
+     * The encoded entry, which decodes to an equal transaction and applies.
      *
-     * @param after what they make of the state {@code before}
+     * @param after the result of applying it to {@code before}
      */
     record Passed(Bytes entry, Transaction transaction, ClusterState before, ClusterState after) implements Rehearsal {}
 
-    /** It must not enter the log. */
+    /** The transaction must not enter the log. */
     record Failed(Proposed outcome) implements Rehearsal {}
 
     static Rehearsal of(ClusterState state, Transaction transaction) {
@@ -31,19 +31,18 @@ sealed interface Rehearsal {
                 ? FieldFormats.newer(TransactionCodec.toMessage(transaction), format)
                 : Optional.<String>empty();
         if (newer.isPresent()) {
-            return refused(newer.get() + " can be kept only when every manager reads a later format of the log than "
-                    + format + ": upgrade the daemons of all managers first");
+            return refused(newer.get() + " can be stored only when every manager supports a Raft log format newer than " + format + ": upgrade the daemon on all managers first");
         }
         try {
             var entry = LogFormat.encode(transaction, format);
             if (entry.length > StoreLimits.TRANSACTION_BYTES) {
                 return refused(
-                        "it has " + entry.length + " bytes, and " + StoreLimits.TRANSACTION_BYTES + " are allowed");
+                        "the change is " + entry.length + " bytes, and the limit is " + StoreLimits.TRANSACTION_BYTES);
             }
             var decoded = LogFormat.decode(entry);
             if (!decoded.equals(transaction)) {
                 return refused(
-                        "it does not come back from its bytes as it was; text that is not valid Unicode may be why");
+                        "the change differs after encoding and decoding; it may contain text that is not valid Unicode");
             }
             return switch (state.apply(decoded)) {
                 case Applied.Ok(var after) -> new Passed(Bytes.of(entry), decoded, state, after);
@@ -52,12 +51,12 @@ sealed interface Rehearsal {
         } catch (DecodeException unreadable) {
             return refused(String.valueOf(unreadable.getMessage()));
         } catch (RuntimeException fault) {
-            // A fault of ours, in one request: met here it costs that request, met in the log it costs the cluster.
-            return refused("it cannot be applied: " + fault.getClass().getName());
+            // A bug caught here fails one request. In the log, it would stop the whole cluster.
+            return refused("the change cannot be applied: " + fault.getClass().getName());
         }
     }
 
-    /** The first entry of a new cluster is for the manager that writes it alone, and says what it reads. */
+    /** The first entry of a new cluster is read only by the manager that writes it, and sets the format itself. */
     private static int format(ClusterState state, Transaction transaction) {
         return transaction.changes().stream()
                 .filter(_ -> state.settings().id().isEmpty())

@@ -10,11 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Raft data of a cluster whose state is known and whose log is not: a snapshot, of which one manager is the only voter,
- * and no entry. It looks as if that manager had cut its log after the snapshot; so a store starts on it as on any other.
+ * Creates Raft data from a cluster state alone: a snapshot with one manager as the only voter, and no log entries. It
+ * looks like a log that was truncated after a snapshot, so a store starts on it normally.
  */
 public final class RestoredLog {
-    /** The last entry that is taken to be in the snapshot, and its term; any will do that are not zero. */
+    /** The snapshot's nominal last index and term. Any nonzero values work. */
     private static final long INDEX = 1;
 
     private static final long TERM = 1;
@@ -22,10 +22,10 @@ public final class RestoredLog {
     private RestoredLog() {}
 
     /**
-     * Makes the data; when this returns, it is on the disk.
+     * Creates the data, and returns once it is on disk.
      *
-     * @param folder must not be there, or be empty
-     * @param self who votes from then on, alone
+     * @param folder must be empty or not exist
+     * @param self the only voter from then on
      */
     public static void write(Path folder, Peer self, ClusterState state) throws StoreException {
         var data = DataFolder.open(folder, self, DataKeys.in(folder));
@@ -34,13 +34,13 @@ public final class RestoredLog {
             snapshot(data, self, state);
             DurableFiles.syncFolder(folder);
         } catch (IOException failed) {
-            throw new StoreException("cannot write to the data folder " + folder + ": " + failed.getMessage(), failed);
+            throw new StoreException("cannot write to the data directory " + folder + ": " + failed.getMessage(), failed);
         } finally {
             data.close();
         }
     }
 
-    /** In the snapshot's term, so that the first election is in a later one. */
+    /** Writes the vote with the snapshot's term, so that the first election uses a later term. */
     private static void vote(DataFolder data, Path folder) throws IOException, StoreException {
         DurableFiles.createPrivateFolder(data.metaFolder());
         var trouble = new Trouble((_, _) -> {});
@@ -54,12 +54,12 @@ public final class RestoredLog {
         DurableFiles.createPrivateFolder(data.snapshotFolder());
         var storage = new LocalSnapshotStorage(data.snapshotFolder().toString(), "", new RaftOptions());
         if (!storage.init(null)) {
-            throw new IOException("raft does not take the folder " + data.snapshotFolder());
+            throw new IOException("Raft cannot use the directory " + data.snapshotFolder());
         }
         try {
             var writer = storage.create();
             if (writer == null) {
-                throw new IOException("raft does not begin a snapshot in " + data.snapshotFolder());
+                throw new IOException("Raft cannot create a snapshot in " + data.snapshotFolder());
             }
             var file = Path.of(writer.getPath(), SnapshotFile.NAME);
             var seal = new SnapshotSeal(data.keys(), SnapshotFile.NAME);
@@ -70,12 +70,12 @@ public final class RestoredLog {
                     .addPeers(self.id().toString())
                     .build();
             if (!writer.addFile(SnapshotFile.NAME) || !writer.saveMeta(meta)) {
-                throw new IOException("raft does not take the snapshot");
+                throw new IOException("Raft rejected the snapshot");
             }
             writer.close();
             DurableFiles.syncFolder(data.snapshotFolder());
             if (Files.notExists(data.snapshotFolder().resolve("snapshot_" + INDEX))) {
-                throw new IOException("raft did not keep the snapshot");
+                throw new IOException("Raft did not save the snapshot");
             }
         } finally {
             storage.shutdown();

@@ -9,8 +9,9 @@ import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
 /**
- * The part of RocksDB that is native. An installed daemon has it as a file. Others take it out of its jar first, into a folder that is gone as soon
- * as the library is loaded: RocksDB itself would leave 13 MB behind with each daemon that is killed.
+ * Loads RocksDB's native library. An installed daemon has it as a file. Otherwise it is extracted from the jar into a
+ * directory that is removed right after loading, because RocksDB's own loader leaves 13 MB behind whenever the daemon
+ * is killed.
  */
 final class RocksLibrary {
     private RocksLibrary() {}
@@ -25,7 +26,9 @@ final class RocksLibrary {
         RocksDB.loadLibrary();
     }
 
-    /** Where {@code packaging/NativeLibraries.java} puts it: the name tells the version. */
+    /**
+     * Returns the path where {@code packaging/NativeLibraries.java} puts the library. The name includes the version.
+     */
     private static Path besideJar() {
         try {
             var jar = Path.of(NativeLibraryLoader.class
@@ -40,7 +43,7 @@ final class RocksLibrary {
         }
     }
 
-    /** RocksDB has no other way to be told that its library is there. */
+    /** Uses reflection, because RocksDB offers no other way to mark its library as loaded. */
     @SuppressWarnings("restricted")
     private static void load(Path file) {
         System.load(file.toAbsolutePath().toString());
@@ -49,7 +52,7 @@ final class RocksLibrary {
             loaded.setAccessible(true);
             loaded.setBoolean(null, true);
         } catch (ReflectiveOperationException otherVersion) {
-            throw new IllegalStateException("this version of RocksDB loads its library in another way", otherVersion);
+            throw new IllegalStateException("this version of RocksDB has an unsupported library loader", otherVersion);
         }
     }
 
@@ -63,7 +66,7 @@ final class RocksLibrary {
             }
         } catch (IOException noRoom) {
             throw new UncheckedIOException(
-                    "the library of RocksDB cannot be unpacked into the folder for temporary files; is there room for 13 MB?",
+                    "cannot extract the RocksDB library to the temporary directory; make sure that 13 MB are free there",
                     noRoom);
         }
     }

@@ -15,9 +15,10 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * How RocksDB keeps the log: small, because entries are read again only at a start, and strict. A record at the end
- * that a crash cut off is dropped, for it was never acknowledged; a damaged one anywhere else stops the start, where
- * RocksDB's default would silently forget all that follows it. That mode excludes recycled log files.
+ * RocksDB settings for the Raft log: small buffers, because entries are reread only at startup, and strict recovery. A
+ * final record truncated by a crash is dropped, because it was never acknowledged. A damaged record anywhere else fails
+ * the start, whereas RocksDB's default would silently discard everything after it. This recovery mode rules out
+ * recycled log files.
  */
 final class RocksSettings {
     private static final long MEBIBYTE = 1 << 20;
@@ -31,7 +32,7 @@ final class RocksSettings {
 
     private RocksSettings() {}
 
-    /** Makes sure that they hold for every log of this process; registering them is this class's initialisation. */
+    /** Triggers this class's initializer, which registers the settings for every log in this process. */
     static void register() {}
 
     static DBOptions database() {
@@ -55,11 +56,11 @@ final class RocksSettings {
                 .setMaxWriteBufferNumber(2)
                 .setTargetFileSizeBase(8 * MEBIBYTE)
                 .setMaxBytesForLevelBase(32 * MEBIBYTE)
-                // Sealed bytes do not shrink.
+                // Encrypted data does not compress.
                 .setCompressionType(CompressionType.NO_COMPRESSION);
     }
 
-    /** What jraft keeps there: first the configurations, then all entries. */
+    /** Returns jraft's column families: first the configurations, then all entries. */
     static List<ColumnFamilyDescriptor> families(ColumnFamilyOptions columns) {
         return List.of(
                 new ColumnFamilyDescriptor("Configuration".getBytes(StandardCharsets.US_ASCII), columns),

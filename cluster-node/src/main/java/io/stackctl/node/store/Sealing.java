@@ -18,18 +18,18 @@ import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /*
- * AES-GCM with random nonces must not be used for more than 2^32 messages under one key, and a store that writes for
- * years gets there. So the key at rest never encrypts: each process derives keys from it with HKDF over a random salt,
- * and takes a new salt after SEALS_PER_KEY messages. The salt travels with the message.
+ * AES-GCM with random nonces is limited to 2^32 messages per key, which a store reaches after years of writing. So the
+ * key at rest never encrypts directly: each process derives keys from it with HKDF and a random salt, and picks a new
+ * salt after SEALS_PER_KEY messages. The salt is stored with each message.
  */
-/** Encrypts and authenticates byte strings with AES-256-GCM. Safe for use by several threads. */
+/** Encrypts and authenticates byte strings with AES-256-GCM. Thread-safe. */
 final class Sealing implements Sealings {
     static final int KEY_BYTES = 32;
     static final int ID_BYTES = 8;
     private static final int SALT_BYTES = 16;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
-    /** Of a key that is sealed with another. */
+    /** The size of a key encrypted with another key. */
     static final int SEALED_KEY_BYTES = SALT_BYTES + NONCE_BYTES + KEY_BYTES + TAG_BITS / 8;
 
     private static final byte[] PURPOSE = "stackctl raft data".getBytes(StandardCharsets.US_ASCII);
@@ -45,13 +45,13 @@ final class Sealing implements Sealings {
 
     Sealing(byte[] key) {
         if (key.length != KEY_BYTES) {
-            throw new IllegalArgumentException("a key has " + KEY_BYTES + " bytes");
+            throw new IllegalArgumentException("a key must have " + KEY_BYTES + " bytes");
         }
         this.root = new SecretKeySpec(key, "HKDF");
         this.id = idOf(key);
     }
 
-    /** Tells keys apart without telling anything of them. */
+    /** Returns an ID that distinguishes keys without revealing anything about them. */
     byte[] id() {
         return id.clone();
     }
@@ -71,7 +71,7 @@ final class Sealing implements Sealings {
         return encoder.encode(this);
     }
 
-    /** The plain text encrypted and bound to {@code context}, which has to be the same when it is opened. */
+    /** Encrypts the plaintext and binds it to {@code context}, which must be the same for decryption. */
     byte[] seal(byte[] context, byte[] plain) {
         var derived = writingKey();
         var nonce = new byte[NONCE_BYTES];
@@ -83,11 +83,11 @@ final class Sealing implements Sealings {
             cipher.doFinal(ByteBuffer.wrap(plain), sealed);
             return sealed.array();
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("cannot seal", impossible);
+            throw new IllegalStateException("encryption failed", impossible);
         }
     }
 
-    /** The plain text; empty when it was changed, is not whole, or belongs to another context or key. */
+    /** Returns the plaintext, or empty if the data is modified, truncated, or belongs to another context or key. */
     Optional<byte[]> open(byte[] context, ByteBuffer sealed) {
         if (sealed.remaining() < SALT_BYTES + NONCE_BYTES + TAG_BITS / 8) {
             return Optional.empty();
@@ -104,7 +104,7 @@ final class Sealing implements Sealings {
         } catch (AEADBadTagException changed) {
             return Optional.empty();
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("cannot open", impossible);
+            throw new IllegalStateException("decryption failed", impossible);
         }
     }
 
@@ -150,7 +150,7 @@ final class Sealing implements Sealings {
             digest.update("stackctl key id".getBytes(StandardCharsets.US_ASCII));
             return Arrays.copyOf(digest.digest(key), ID_BYTES);
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("no SHA-256", impossible);
+            throw new IllegalStateException("SHA-256 is not available", impossible);
         }
     }
 }

@@ -2,18 +2,18 @@ package io.stackctl.node.store;
 
 import java.util.Optional;
 
-/** The keys that data on the disk is sealed with: one for what is new, others for what is older. */
+/** The keys that encrypt data on disk: the current key for new data, and older keys for existing data. */
 interface Sealings {
     Sealing current();
 
-    /** Empty when that key is not here. */
+    /** Returns empty if the key is unknown. */
     Optional<Sealing> byId(byte[] id);
 
-    /** Makes bytes of an entry. */
+    /** Encodes an entry with the given cipher. */
     interface Encoder {
         byte[] encode(Sealing sealing);
     }
 
-    /** Encodes an entry of the log with the key for what is new. */
+    /** Encodes a log entry with the current key. */
     byte[] seal(long index, Encoder encoder);
 }

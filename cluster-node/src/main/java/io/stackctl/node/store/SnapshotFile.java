@@ -13,11 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** The state as one encrypted file: a header of {@link SnapshotSeal}, then {@link StateParts} bound to its format. */
+/**
+ * Stores the state as one encrypted file: a {@link SnapshotSeal} header, then {@link StateParts} bound to the header's
+ * format.
+ */
 final class SnapshotFile {
     static final String NAME = "state";
 
-    /** A state, and the index of the last entry of the log that is in it. */
+    /** A state and the index of the last log entry that it includes. */
     record Snapshot(ClusterState state, long index) {}
 
     private final SnapshotSeal seal;
@@ -26,7 +29,7 @@ final class SnapshotFile {
         this.seal = seal;
     }
 
-    /** Writes the state; when it returns, the file is on the disk. Holds one part in memory at a time. */
+    /** Writes the state, holding one part in memory at a time. Returns once the file is on disk. */
     void write(Path file, Snapshot snapshot) throws IOException {
         try (var stream = new SteadyFile(file);
                 var output = new DataOutputStream(new BufferedOutputStream(stream))) {
@@ -38,7 +41,7 @@ final class SnapshotFile {
         }
     }
 
-    /** Reads a state; refuses whatever is not the whole and unchanged file. */
+    /** Reads a state, rejecting an incomplete or modified file. */
     Snapshot read(Path file) throws IOException, StoreException {
         try (var input = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             var header = input.readNBytes(SnapshotSeal.HEADER);
@@ -47,14 +50,17 @@ final class SnapshotFile {
             }
             return parts(seal.open(header)).read(input);
         } catch (EOFException cutOff) {
-            throw new StoreException("the snapshot " + file + " is not whole: it ends too early", cutOff);
+            throw new StoreException("the snapshot " + file + " is truncated", cutOff);
         } catch (DecodeException unreadable) {
             throw new StoreException(
-                    "the snapshot " + file + " cannot be read: " + unreadable.getMessage(), unreadable);
+                    "cannot read the snapshot " + file + ": " + unreadable.getMessage(), unreadable);
         }
     }
 
-    /** Not to the whole header: that is sealed anew when the file goes to another manager. */
+    /**
+     * Binds the parts only to the format, because the rest of the header is re-encrypted when the file goes to another
+     * manager.
+     */
     private static StateParts parts(SnapshotSeal.Sealed sealed) {
         var format = Bytes.of(Arrays.copyOf(sealed.header().toArray(), Short.BYTES));
         return new StateParts(sealed.rest(), format);

@@ -11,16 +11,16 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /*
- *   2 bytes   format number, as of LogFormat
- *   8 bytes   id of this manager's key
- *   76 bytes  the file's own key, sealed with this manager's key
+ *   2 bytes   format number (see LogFormat)
+ *   8 bytes   ID of this manager's key
+ *   76 bytes  the file's own key, encrypted with this manager's key
  *
- * Every snapshot has a key of its own, which lies sealed in its header. So a snapshot goes to another manager without
- * anything being encrypted anew: the sender opens the file's key, it travels inside the encrypted connection, and the
- * receiver seals it with its own before the first byte is on its disk. On the way the header is as long as it was: no
- * id, and the file's key in clear, filled up with zeros.
+ * Every snapshot has its own key, so it can be sent to another manager without re-encrypting its body. The sender
+ * decrypts the file's key and sends it over the encrypted connection, and the receiver encrypts it with its own key
+ * before writing anything to disk. In transit the header keeps its length: it has no ID, and the file's key is in
+ * plaintext, padded with zeros.
  */
-/** The header of a snapshot: who can read it. */
+/** Reads and writes a snapshot's header, which holds the snapshot's encrypted key. */
 final class SnapshotSeal implements SnapshotTransit {
     static final int HEADER = Short.BYTES + Sealing.ID_BYTES + Sealing.SEALED_KEY_BYTES;
     private static final int KEY_AT = Short.BYTES + Sealing.ID_BYTES;
@@ -29,16 +29,16 @@ final class SnapshotSeal implements SnapshotTransit {
     private final Sealings manager;
     private final String file;
 
-    /** @param file the name of the file in a snapshot that begins with such a header */
+    /** @param file the name of the snapshot file that starts with this header */
     SnapshotSeal(Sealings manager, String file) {
         this.manager = manager;
         this.file = file;
     }
 
-    /** A header, and what the rest of its file is sealed with. */
+    /** A header and the cipher for the rest of its file. */
     record Sealed(Bytes header, Sealing rest) {}
 
-    /** For a new file. {@code format}: of what it will hold. */
+    /** Creates the header for a new file whose contents have the given format. */
     Sealed create(int format) {
         var key = new byte[Sealing.KEY_BYTES];
         new SecureRandom().nextBytes(key);
@@ -46,9 +46,9 @@ final class SnapshotSeal implements SnapshotTransit {
     }
 
     Sealed open(byte[] header) throws DecodeException {
-        LogFormat.check(Short.toUnsignedInt(ByteBuffer.wrap(header).getShort()), "it");
+        LogFormat.check(Short.toUnsignedInt(ByteBuffer.wrap(header).getShort()), "the file");
         if (manager.byId(sealedWith(header)).isEmpty()) {
-            throw new DecodeException("it is sealed with another key than the one beside it");
+            throw new DecodeException("it was encrypted with a key that is not in the key file");
         }
         var key = key(header).orElseThrow(() -> new DecodeException("its header is damaged"));
         return new Sealed(Bytes.of(header), new Sealing(key));
@@ -59,7 +59,10 @@ final class SnapshotSeal implements SnapshotTransit {
                 .flatMap(by -> by.open(CONTEXT, ByteBuffer.wrap(header, KEY_AT, Sealing.SEALED_KEY_BYTES)));
     }
 
-    /** The header under the manager's newest key; empty when it is, or cannot be opened. */
+    /**
+     * Returns the header re-encrypted with the manager's newest key; empty if it already uses that key or cannot be
+     * decrypted.
+     */
     Optional<byte[]> renewed(byte[] header) {
         boolean newest = Arrays.equals(sealedWith(header), manager.current().id());
         return newest
@@ -67,7 +70,7 @@ final class SnapshotSeal implements SnapshotTransit {
                 : key(header).map(key -> header(ByteBuffer.wrap(header).getShort(), key));
     }
 
-    /** The id of the manager's key in a header. */
+    /** Returns the ID of the manager's key in a header. */
     static byte[] sealedWith(byte[] header) {
         return Arrays.copyOfRange(header, Short.BYTES, KEY_AT);
     }

@@ -18,13 +18,13 @@ import java.util.Iterator;
 import java.util.List;
 
 /*
- *   parts     4 bytes length, 1 byte kind, bytes sealed with the file's own key
+ *   parts     4 bytes length, 1 byte kind, then the bytes encrypted with the file's own key
  *
- * The first part is the HEAD (index of the last entry, revision, time), then come CHANGES, the last is the END with the
- * number of changes. Each part is bound to the file's binding, its number and its kind, so parts cannot be left out or
- * moved; no other file has the key; a file that was cut off has no END.
+ * The first part is HEAD (index of the last entry, revision, time), followed by CHANGES parts and an END part with the
+ * number of changes. Each part authenticates the file's binding, its own number and its kind, so parts cannot be
+ * omitted or reordered. No other file has the same key, and a truncated file has no END.
  */
-/** A state as sealed parts of bounded size: what snapshots and backups hold behind their headers. */
+/** Encodes a state as encrypted parts of bounded size, which form the body of snapshots and backups. */
 final class StateParts {
     private static final byte HEAD = 1;
     private static final byte CHANGES = 2;
@@ -36,10 +36,10 @@ final class StateParts {
     private long parts;
 
     /**
-     * The parts of one file, written or read once.
+     * Each instance writes or reads the parts of one file once.
      *
-     * @param sealing with the file's own key
-     * @param binding what of the file's header cannot be changed without making the parts unreadable
+     * @param sealing the cipher with the file's own key
+     * @param binding the header data that the parts authenticate
      */
     StateParts(Sealing sealing, Bytes binding) {
         this.sealing = sealing;
@@ -55,7 +55,7 @@ final class StateParts {
 
     private long write(DataOutputStream output, Iterator<Change> changes) throws IOException {
         long count = 0;
-        // The bytes of two lists of changes in a row are those of one list with both.
+        // Two concatenated encoded lists of changes decode as one combined list.
         var gathered = new ByteArrayOutputStream();
         while (changes.hasNext()) {
             gathered.write(ChangeCodec.toBytes(List.of(changes.next())));
@@ -86,15 +86,15 @@ final class StateParts {
     }
 
     /**
-     * Refuses whatever is not the whole and unchanged rest of the file.
+     * Reads the rest of the file, rejecting it if it is incomplete or modified.
      *
-     * @throws EOFException it ends too early
-     * @throws DecodeException it is damaged, or of another key
+     * @throws EOFException if the file is truncated
+     * @throws DecodeException if the file is damaged or uses another key
      */
     Snapshot read(DataInputStream input) throws IOException, DecodeException {
         var head = readPart(input);
         if (head.kind != HEAD || head.plain.size() != HEAD_BYTES) {
-            throw new DecodeException("it does not begin as it should");
+            throw new DecodeException("its first part is invalid");
         }
         var words = ByteBuffer.wrap(head.plain.toArray());
         long index = words.getLong();
@@ -114,10 +114,10 @@ final class StateParts {
             part = readPart(input);
         }
         if (part.kind != END || ByteBuffer.wrap(part.plain.toArray()).getLong() != count) {
-            throw new DecodeException("it does not end as it should");
+            throw new DecodeException("its last part is invalid");
         }
         if (input.read() >= 0) {
-            throw new DecodeException("it goes on after its end");
+            throw new DecodeException("it has extra data after its last part");
         }
         return state;
     }
@@ -126,7 +126,7 @@ final class StateParts {
         int length = input.readInt();
         byte kind = input.readByte();
         if (length < 0 || length > StoreLimits.SNAPSHOT_PART_MOST_BYTES) {
-            throw new DecodeException("it is damaged: a part of " + length + " bytes");
+            throw new DecodeException("it is damaged: a part has an invalid length of " + length + " bytes");
         }
         var bytes = input.readNBytes(length);
         if (bytes.length < length) {
@@ -135,7 +135,7 @@ final class StateParts {
         var plain = sealing.open(context(kind), ByteBuffer.wrap(bytes));
         return new Part(
                 kind,
-                plain.map(Bytes::of).orElseThrow(() -> new DecodeException("part " + parts + " of it is damaged")));
+                plain.map(Bytes::of).orElseThrow(() -> new DecodeException("part " + parts + " is damaged")));
     }
 
     private byte[] context(byte kind) {

@@ -6,8 +6,8 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 
 /**
- * A large file that reaches the disk as it is written. Forced only at its end, all of it would be written then at once, and
- * whoever waits for a small write to the same disk, such as an entry of the log, would wait for hundreds of megabytes.
+ * Syncs a large file to disk as it is written. A single sync at the end would make small writes to the same disk, such
+ * as Raft log entries, wait behind hundreds of megabytes.
  */
 final class SteadyFile extends OutputStream {
     private static final long STEP_BYTES = 4 << 20;
@@ -39,7 +39,7 @@ final class SteadyFile extends OutputStream {
         }
     }
 
-    /** Returns when everything is on the disk, and the file's length with it. */
+    /** Returns once all data and the file's length are on disk. */
     void force() throws IOException {
         file.getChannel().force(true);
     }

@@ -11,7 +11,10 @@ import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The parts that jraft keeps its data with: its own log, encrypted and distrusted, its snapshots, and our vote. */
+/**
+ * Creates jraft's storage: its standard log with encryption and checks added, its standard snapshots, and our vote
+ * file.
+ */
 final class StorageFactory implements JRaftServiceFactory {
     private final JRaftServiceFactory standard = new DefaultJRaftServiceFactory();
     private final LogEncryption encryption;
@@ -36,8 +39,8 @@ final class StorageFactory implements JRaftServiceFactory {
     }
 
     /**
-     * Lets go of the log of a node that failed to start. Such a node must not be shut down: it waits for ever for parts
-     * that it never made.
+     * Closes the log of a Raft node that failed to start. Such a node must not be shut down, because it would wait
+     * forever for components that it never created.
      */
     void abandon() {
         if (log != null) {
@@ -45,7 +48,7 @@ final class StorageFactory implements JRaftServiceFactory {
         }
     }
 
-    /** Where the log begins, and where it ends. */
+    /** Returns the index of the log's first entry. */
     long firstIndex() {
         return log == null ? 0 : log.getFirstLogIndex();
     }

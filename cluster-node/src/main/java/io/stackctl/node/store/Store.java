@@ -4,47 +4,47 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Transaction;
 
 /**
- * The log of transactions and the state after them. Everything in the state is safe on a majority of the managers.
+ * The log of transactions and the resulting state. Everything in the state is durable on a quorum of managers.
  *
- * <p>One thread proposes, one proposal at a time: a proposal is computed from the state that the one before it left.
+ * <p>One thread makes one proposal at a time, each computed from the state that the previous proposal produced.
  */
 public interface Store extends AutoCloseable {
     /**
-     * Hears what happens in the store. Calls come one at a time, in the order of the log, on a thread of the store that
-     * must not be held up: each puts a message into a queue of its own and returns. What is thrown is fatal.
+     * Receives the store's events. Calls arrive one at a time, in log order, on a store thread that must not block:
+     * each method should enqueue a message and return. Any exception is fatal.
      */
     interface Listener {
-        /** This manager leads; all transactions of earlier terms are in {@link Store#state()}. */
+        /** This manager became the leader. {@link Store#state()} includes all transactions of earlier terms. */
         void leaderStart(long term);
 
-        /** This manager leads no longer. Not called when the store is closed. */
+        /** This manager is no longer the leader. Not called when the store is closed. */
         void leaderStop();
 
-        /** A transaction was applied; also for those that are read again from the log at a start. Stale ones are not told. */
+        /** A transaction was applied, including during log replay at startup. Not called for stale transactions. */
         void applied(ClusterState before, ClusterState after, Transaction transaction);
 
-        /** The state came from a snapshot in place of the transactions before it: whatever was derived is to be made anew. */
+        /** The state was replaced from a snapshot, so everything derived from it must be rebuilt. */
         void restored(ClusterState state);
     }
 
     /**
-     * Opens the store. Leadership, if it comes, is told to the listener.
+     * Opens the store. The listener is notified if this manager becomes the leader.
      *
-     * @throws StoreException when the data cannot be used; the message names the cause and the remedy
+     * @throws StoreException if the data cannot be used; the message gives the cause and the remedy
      */
     void start(Listener listener) throws StoreException;
 
-    /** The state after the last transaction that was applied here, also when the store is closed. A volatile read. */
+    /** Returns the state after the last transaction applied here, even after the store is closed. A volatile read. */
     ClusterState state();
 
     /**
-     * Adds a transaction to the log and waits until it is applied here, or until its fate is unknown.
+     * Appends a transaction to the log and waits until it is applied here or its outcome is unknown.
      *
-     * @param term the one that {@link Listener#leaderStart} told; in another it is not proposed
+     * @param term the term from {@link Listener#leaderStart}; nothing is proposed in any other term
      */
     Proposed propose(Transaction transaction, long term) throws InterruptedException;
 
-    /** Ends all threads; what was applied is on disk. Waiting proposals end as unknown. */
+    /** Stops all threads. Everything applied is on disk. Pending proposals complete as unknown. */
     @Override
     void close();
 }

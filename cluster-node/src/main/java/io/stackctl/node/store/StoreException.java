@@ -1,6 +1,6 @@
 package io.stackctl.node.store;
 
-/** The store cannot start or go on: its data, its disk or its key. The message is a sentence for the operator. */
+/** The store cannot start or continue because of its data, disk or key. The message is meant for the operator. */
 public final class StoreException extends Exception {
     private static final long serialVersionUID = 1;
 

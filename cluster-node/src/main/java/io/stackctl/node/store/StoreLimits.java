@@ -2,46 +2,49 @@ package io.stackctl.node.store;
 
 import java.time.Duration;
 
-/** Bounds of the log, its snapshots and the disk that holds them. */
+/** Limits of the Raft log, its snapshots and their disk. */
 public final class StoreLimits {
     private StoreLimits() {}
 
-    /** Bytes of one transaction in the log; a larger one is refused. */
+    /** Maximum size of one transaction in the log. A larger transaction is refused. */
     public static final int TRANSACTION_BYTES = 8 << 20;
 
-    /** After this a manager looks whether it still leads while it waits for a proposal; if not, the fate is unknown. */
+    /**
+     * How often a manager that waits for a proposal checks that it is still the leader. If it is not, the outcome is
+     * unknown.
+     */
     public static final Duration PROPOSAL_WAIT = Duration.ofSeconds(30);
 
-    /** Entries that raft's queues hold; one proposal is in flight at a time, the rest is raft's own traffic. */
+    /** Capacity of Raft's queues. Only one proposal is in flight at a time; the rest is Raft's own traffic. */
     public static final int RAFT_QUEUE = 512;
 
     /**
-     * Entries that a newcomer may lack when it gets its vote. jraft's 1,000 can be all that there are: then it would vote, and
-     * be needed, before it has anything.
+     * How many entries a new manager may lag when it becomes a voter. jraft's default of 1,000 can be the whole log, so
+     * the manager would count toward the quorum before it has any data.
      */
     public static final int RAFT_CATCH_UP = 30;
 
-    /** Between two tries to change the voters, while another change or a newcomer's catching up is under way. */
+    /** Retry interval for a membership change while another change is in progress or a new manager is catching up. */
     public static final Duration RAFT_CHANGE_PAUSE = Duration.ofMillis(100);
 
-    /** How long a manager that stops waits for another to take the lead. */
+    /** How long a stopping manager waits for another manager to take over leadership. */
     public static final Duration HAND_OVER = Duration.ofSeconds(2);
 
-    /** A snapshot is taken after this many entries since the last, */
+    /** A snapshot is taken after this many entries since the last snapshot. */
     public static final int SNAPSHOT_AFTER_ENTRIES = 10_000;
 
-    /** or after this many bytes of them. */
+    /** A snapshot is also taken after this many bytes of entries. */
     public static final long SNAPSHOT_AFTER_BYTES = 64L << 20;
 
-    /** Bytes of changes that are gathered to one part of a snapshot. */
+    /** Target size of the changes in one snapshot part. */
     public static final int SNAPSHOT_PART_BYTES = 256 << 10;
 
-    /** Bytes that one part may have when it is read: gathered ones, and the largest change. */
+    /** Maximum size of a part when reading: the target size plus the largest change. */
     public static final int SNAPSHOT_PART_MOST_BYTES = 16 << 20;
 
-    /** Messages sealed under one derived key. */
+    /** Maximum messages encrypted with one derived key. */
     public static final long SEALS_PER_KEY = 1L << 24;
 
-    /** Bytes; a write that failed with less free space than this is told as a full disk. */
+    /** A write that fails with fewer free bytes than this is reported as a full disk. */
     public static final long DISK_FULL_BYTES = 2L * TRANSACTION_BYTES;
 }

@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first failure that the store cannot live with. While the store starts it becomes the exception of the start;
- * afterwards it ends the process. Later failures follow from the first and are left out.
+ * Records the store's first fatal failure. During startup it is thrown from the start; afterwards it stops the process.
+ * Later failures are consequences of the first and are ignored.
  */
 final class Trouble {
     private final FatalExit fatal;
@@ -26,11 +26,11 @@ final class Trouble {
             running = started;
         }
         if (running) {
-            fatal.exit("the store cannot go on: " + cause.getMessage(), cause);
+            fatal.exit("the Raft store cannot continue: " + cause.getMessage(), cause);
         }
     }
 
-    /** Reports, and gives what to throw through library code that must not go on. */
+    /** Reports the failure and returns an exception with which to abort library code. */
     IllegalStateException failing(StoreException cause) {
         report(cause);
         return new IllegalStateException(cause.getMessage(), cause);
@@ -40,7 +40,7 @@ final class Trouble {
         return Optional.ofNullable(first);
     }
 
-    /** The start is over: from here on a failure is fatal. */
+    /** Marks startup as complete. From now on a failure stops the process. */
     void started() throws StoreException {
         synchronized (this) {
             if (first != null) {

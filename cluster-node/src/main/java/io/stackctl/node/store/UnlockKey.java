@@ -6,7 +6,7 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Opens the data keys of a locked manager. In docker's shape: {@code SWMKEY-1-} and the key in base 64.
+ * Decrypts the data keys of a locked manager. Uses Docker's format: {@code SWMKEY-1-} followed by the key in base64.
  *
  * @param key {@link Sealing#KEY_BYTES} bytes
  */
@@ -15,11 +15,11 @@ public record UnlockKey(Bytes key) {
 
     public UnlockKey {
         if (key.size() != Sealing.KEY_BYTES) {
-            throw new IllegalArgumentException("an unlock key has " + Sealing.KEY_BYTES + " bytes");
+            throw new IllegalArgumentException("an unlock key must have " + Sealing.KEY_BYTES + " bytes");
         }
     }
 
-    /** A key nobody has yet. */
+    /** Generates a random key. */
     public static UnlockKey create() {
         return new UnlockKey(Bytes.of(random()));
     }
@@ -30,7 +30,7 @@ public record UnlockKey(Bytes key) {
         return key;
     }
 
-    /** Empty when it is not an unlock key. */
+    /** Returns empty if the text is not an unlock key. */
     public static Optional<UnlockKey> parse(String text) {
         var line = text.strip();
         if (!line.startsWith(PREFIX)) {
@@ -44,12 +44,12 @@ public record UnlockKey(Bytes key) {
         }
     }
 
-    /** As people keep it. */
+    /** Returns the key in the form shown to users. */
     public String text() {
         return PREFIX + Base64.getEncoder().withoutPadding().encodeToString(key.toArray());
     }
 
-    /** Without the key. */
+    /** Omits the key. */
     @Override
     public String toString() {
         return PREFIX + "***";

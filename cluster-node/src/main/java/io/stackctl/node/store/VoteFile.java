@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * The term that this voter knows and whom it voted for in it: one line with a checksum, on the disk before a vote is
- * given. A voter that forgets its vote can vote twice, and one that reads a damaged term may never lead again, so
- * damage stops the start; jraft's own file would take flipped bits for a term.
+ * Stores this voter's current term and vote as one line with a checksum, synced to disk before the vote is cast. A
+ * voter that forgets its vote can vote twice, and one that reads a damaged term may never become leader again, so
+ * damage fails the start. jraft's own file would accept flipped bits as a valid term.
  */
 final class VoteFile implements RaftMetaStorage {
     static final String NAME = "vote";
@@ -35,10 +35,10 @@ final class VoteFile implements RaftMetaStorage {
     public synchronized boolean init(RaftMetaStorageOptions options) {
         try {
             DurableFiles.createPrivateFolder(DurableFiles.folderOf(file));
-            // From the first start on there is a file: one that is missing later was lost.
+            // The file is created at the first start, so a file that is missing later has been lost.
             return Files.exists(file) ? read(Files.readAllBytes(file)) : setTermAndVotedFor(term, vote);
         } catch (IOException failed) {
-            trouble.report(new StoreException("the vote in " + file + " cannot be read: " + failed, failed));
+            trouble.report(new StoreException("cannot read the Raft vote file " + file + ": " + failed, failed));
             return false;
         }
     }
@@ -46,8 +46,7 @@ final class VoteFile implements RaftMetaStorage {
     private boolean read(byte[] content) {
         var line = LINE.matcher(new String(content, StandardCharsets.US_ASCII));
         if (!line.matches() || !line.group(3).equals(sum(line.group(1), line.group(2)))) {
-            trouble.report(new StoreException("the vote in " + file
-                    + " is damaged: restore the data folder from a copy, or empty it and join the cluster again"));
+            trouble.report(new StoreException("the Raft vote file " + file + " is damaged: restore the data directory from a copy, or empty it and rejoin the cluster"));
             return false;
         }
         term = Long.parseLong(line.group(1));
@@ -71,7 +70,7 @@ final class VoteFile implements RaftMetaStorage {
             DurableFiles.replace(file, line.getBytes(StandardCharsets.US_ASCII));
             return true;
         } catch (IOException failed) {
-            trouble.report(space.explain("the vote cannot be written (" + failed.getMessage() + ")"));
+            trouble.report(space.explain("cannot write the Raft vote file (" + failed.getMessage() + ")"));
             return false;
         }
     }

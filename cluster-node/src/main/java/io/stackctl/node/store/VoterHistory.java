@@ -9,14 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /*
- * Raft goes by the newest list of voters as soon as it is in the log, and calls a change done when its first half is. Until
- * the last half is committed a leader that fails leaves a log behind that counts on those who are to go.
+ * Raft uses the newest voter list as soon as it is in the log, and reports a membership change as done after its first
+ * phase. Until the second phase is committed, a failing leader leaves a log that still depends on the voters being
+ * removed.
  */
-/** The voters as the log of this manager lists them, with those that a change takes out and that is not decided yet. */
+/** Tracks the voters in this manager's log, including voters whose removal is not committed yet. */
 final class VoterHistory {
     private Optional<Listed> newest = Optional.empty();
 
-    /** {@code last}: the change is done with it. {@code before}: who may have voted until then. */
+    /** {@code last} is whether this entry completes the change. {@code before} holds the possible voters before it. */
     private record Listed(long index, boolean last, Set<PeerId> peers, Set<PeerId> before) {}
 
     synchronized void written(List<LogEntry> entries) {
@@ -41,12 +42,12 @@ final class VoterHistory {
         return all;
     }
 
-    /** The log ends there now. */
+    /** Called when the log is truncated after this index. */
     synchronized void cut(long lastIndex) {
         newest = newest.filter(listed -> listed.index <= lastIndex);
     }
 
-    /** Empty when the part of the log that was written since the start says nothing. */
+    /** Returns empty if no configuration entry has been written since startup. */
     synchronized Optional<Set<PeerId>> counting(long committed) {
         newest = newest.map(listed -> listed.last && listed.index <= committed
                 ? new Listed(listed.index, true, listed.peers, Set.of())

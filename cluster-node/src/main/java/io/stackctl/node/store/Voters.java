@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** The voters of a raft node that runs. */
+/** The voters of a running Raft node. */
 final class Voters implements Quorum {
     private static final byte[] NO_CONTEXT = {};
 
@@ -52,13 +52,13 @@ final class Voters implements Quorum {
                 .orElseGet(this::voters);
     }
 
-    /** While a manager still votes beside this one, its other half of the way was not gone. */
+    /** If the other manager is still a voter, the recovery did not complete. */
     @Override
     public boolean gaveUp(Peer other) {
         return folder.gaveUp(other) && !voters().contains(other);
     }
 
-    /** Whether this one is the only voter. */
+    /** Whether this manager is the only voter. */
     boolean alone() {
         return voters().equals(List.of(Peer.of(node.getNodeId().getPeerId())));
     }
@@ -75,8 +75,7 @@ final class Voters implements Quorum {
     @Override
     public Voted add(Peer voter, Duration limit) throws InterruptedException {
         if (gaveUp(voter)) {
-            return new Voted.Failed("it was given up when this manager went on alone; run \"stackctl cluster recover\""
-                    + " again to take it out of the cluster");
+            return new Voted.Failed("that manager was abandoned when this manager recovered the cluster; run \"stackctl cluster " + "recover\" again to remove it from the cluster");
         }
         return change(done -> node.addPeer(voter.id(), done), limit);
     }
@@ -93,7 +92,7 @@ final class Voters implements Quorum {
             change.accept(outcome::complete);
             var status = await(outcome, Math.max(0, end - System.nanoTime()));
             if (status.isEmpty()) {
-                return new Voted.Failed("no answer within " + limit.toSeconds() + " s");
+                return new Voted.Failed("no response within " + limit.toSeconds() + " s");
             }
             if (status.get().isOk()) {
                 return new Voted.Done();
@@ -131,7 +130,7 @@ final class Voters implements Quorum {
     public Voted standAlone() {
         var self = node.getNodeId().getPeerId();
         if (!voters().contains(Peer.of(self))) {
-            return new Voted.Failed("this manager has never voted: it may not know what the others decided");
+            return new Voted.Failed("this manager has never been a voter, so it may be missing changes that the other managers committed");
         }
         try {
             folder.giveUp(
@@ -146,7 +145,8 @@ final class Voters implements Quorum {
     @Override
     public boolean awaitFresh(Duration limit) throws InterruptedException {
         var outcome = new CompletableFuture<Status>();
-        // The limit is kept here: jraft's own timer for it would wake up a thousand times a second from then on.
+        // The timeout is enforced here, because jraft's own timer would wake up a thousand times a second from then
+        // on.
         var answer = new ReadIndexClosure(-1) {
             @Override
             public void run(Status status, long index, byte[] context) {
@@ -161,7 +161,7 @@ final class Voters implements Quorum {
         return await(outcome, limit.toNanos()).filter(Status::isOk).isPresent();
     }
 
-    /** A follower's question for the newest index is answered by the leader: so both looks, before and after. */
+    /** A follower's read-index request succeeds too, through the leader, so check leadership both before and after. */
     @Override
     public boolean confirmLead(Duration limit) throws InterruptedException {
         return node.isLeader(false) && awaitFresh(limit) && node.isLeader(false);
@@ -173,7 +173,7 @@ final class Voters implements Quorum {
         } catch (TimeoutException late) {
             return Optional.empty();
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("raft's answers are never exceptional", impossible);
+            throw new IllegalStateException("a Raft call unexpectedly completed with an exception", impossible);
         }
     }
 }

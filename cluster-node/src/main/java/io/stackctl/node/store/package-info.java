@@ -1,6 +1,6 @@
 /**
- * The replicated log of transactions, and the state that it leads to. {@link io.stackctl.node.store.Store} is the way
- * in.
+ * The replicated Raft log of transactions and the resulting cluster state. Entry point: {@link
+ * io.stackctl.node.store.Store}.
  */
 @NullMarked
 package io.stackctl.node.store;

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Commands of {@code ip} or {@code bridge}, many at a time. */
+/** Runs {@code ip} or {@code bridge} commands in batches. */
 final class CommandBatches {
-    /** Of a command that failed, its number since the start of the process. */
+    /** Captures the number of a failed command, counted from the start of the process. */
     private static final Pattern FAILED = Pattern.compile("Command failed -:(\\d{1,9})");
 
-    /** So many are done in a moment. */
+    /** A batch of this size completes quickly. */
     private static final int COMMANDS_MOST = 1000;
 
     private final Coprocess process;
     private final InterfaceNumbers interfaces;
 
-    /** {@code program}: the words that start it; for the times see {@link Coprocess}. */
+    /** {@code program} is the command line. For the durations, see {@link Coprocess}. */
     CommandBatches(List<String> program, Duration limit, Duration idle, InterfaceNumbers interfaces) {
         this.interfaces = interfaces;
         this.process = new Coprocess(
@@ -28,20 +28,20 @@ final class CommandBatches {
                 idle);
     }
 
-    /** A command that could not be done, and what the program said of it. */
+    /** A failed command and the program's error message. */
     record Failure(String command, String words) {}
 
     /**
-     * Does all that can be done; a command that fails changes nothing for the others.
+     * Runs every command. A failed command does not affect the others.
      *
-     * @throws IOException the program is not there, ended or hangs: nobody knows which of the commands were done
+     * @throws IOException if the program is missing, exits or hangs; it is then unknown which commands ran
      */
     synchronized List<Failure> run(List<String> commands) throws IOException {
         var failures = new ArrayList<Failure>();
         for (int from = 0; from < commands.size(); from += COMMANDS_MOST) {
             var some = commands.subList(from, Math.min(commands.size(), from + COMMANDS_MOST));
             if (!interfaces.stayIn(some)) {
-                // The process remembers their numbers, and would look for those that are gone.
+                // The process caches interface indexes and would use stale ones.
                 process.end();
             }
             failures.addAll(failures(some, process.ask(some)));
@@ -68,7 +68,7 @@ final class CommandBatches {
         return failures;
     }
 
-    /** Of the command that failed, if the line says so; 0 for others. */
+    /** Returns the number of the failed command that the line reports, or 0 for other lines. */
     private static int number(String line) {
         var failed = FAILED.matcher(line);
         return failed.matches() ? Integer.parseInt(failed.group(1)) : 0;

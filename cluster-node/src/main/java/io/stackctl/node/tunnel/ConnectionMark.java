@@ -3,18 +3,21 @@ package io.stackctl.node.tunnel;
 import io.stackctl.spec.Ipv4Address;
 
 /**
- * The mark of connections that the node lets in, by which the firewalls of Docker and of the machine know them. Its lower half is the
- * number of the node that passed one on, or nothing.
+ * The mark on connections that the node admits, by which Docker's and the host's firewalls recognize them. The lower 16
+ * bits hold the number of the forwarding node, or zero.
  */
 public final class ConnectionMark {
     public static final int OURS = 0x4a53_0000;
 
-    /** The bits that say that one is ours. */
+    /** The bits that identify a mark as ours. */
     public static final int MASK = 0xffff_0000;
 
     private ConnectionMark() {}
 
-    /** Of what a node passes on; the transit has room for as many nodes as there are numbers. */
+    /**
+     * Returns the mark for connections that a node forwards. The transit network has as many addresses as there are
+     * numbers.
+     */
     public static int of(Ipv4Address transit) {
         return OURS | number(transit);
     }
@@ -23,7 +26,7 @@ public final class ConnectionMark {
         return transit.bits() & ~MASK;
     }
 
-    /** As the programs of the machine write it. */
+    /** Formats the mark as the host's tools print it. */
     public static String text(int mark) {
         return "0x" + Integer.toHexString(mark);
     }

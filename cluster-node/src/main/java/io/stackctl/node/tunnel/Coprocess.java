@@ -14,22 +14,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /*
- * A start of such a program takes many times as long as a change. So one process takes many: it reads commands from a pipe, and ends with the
- * daemon at the latest, whose end of the pipe is closed then.
- *
- * It says nothing of what went well. So each batch ends with a command that no program knows, and the complaint about that one comes last: the
- * line that has it, and one more.
+ * Starting such a program takes far longer than one change, so one process handles many. It reads commands from a pipe
+ * and exits with the daemon at the latest, when the pipe closes. It prints nothing on success, so each batch ends with
+ * an invalid command. The resulting error marks the end of the output: the line that contains the command, and one more
+ * line.
  */
-/** A process of a program of the machine that stays for further commands. */
+/** A long-running process of a host program that accepts batches of commands. */
 final class Coprocess {
     private static final String END = "end-of-batch";
 
-    /** Of what it says; the rest is passed over. */
+    /** Maximum lines of output kept. The rest is discarded. */
     private static final int LINES_MOST = 10_000;
 
     private static final int LINE_MOST = 500;
 
-    /** Then another takes over, for some remember what they were asked. */
+    /** The process is replaced after this many batches, because some programs keep a history of their input. */
     private static final int BATCHES_MOST = 1000;
 
     private final List<String> command;
@@ -40,11 +39,11 @@ final class Coprocess {
     private long usedAt;
 
     /**
-     * Not started yet.
+     * Does not start the process yet.
      *
-     * @param command the words that start it
-     * @param limit how long it may take for a batch
-     * @param idle after so long without any it ends
+     * @param command the command line
+     * @param limit the timeout for one batch
+     * @param idle the idle time after which the process is stopped
      */
     Coprocess(List<String> command, Duration limit, Duration idle) {
         this.command = List.copyOf(command);
@@ -53,10 +52,10 @@ final class Coprocess {
     }
 
     /**
-     * Gives it some lines and waits until it has done them.
+     * Sends the lines and waits until the process has executed them.
      *
-     * @return what it said, with the complaint about the end
-     * @throws IOException it is not there, has ended or hangs: nobody knows what of it was done
+     * @return the output, including the error for the end marker
+     * @throws IOException if the program is missing, exits or hangs; it is then unknown which lines ran
      */
     synchronized List<String> ask(List<String> lines) throws IOException {
         if (running.filter(Running::isAlive).isEmpty() || batches == BATCHES_MOST) {
@@ -72,7 +71,7 @@ final class Coprocess {
             answered = true;
             return said;
         } catch (TimeoutException late) {
-            throw new IOException("not done within " + limit.toSeconds() + " s");
+            throw new IOException("timed out after " + limit.toSeconds() + " s");
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof IOException ended ? ended : new IOException(failure.getCause());
         } catch (InterruptedException stopping) {
@@ -89,7 +88,7 @@ final class Coprocess {
     private void start() throws IOException {
         end();
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        // Where some would keep what they were asked for the next time.
+        // Some programs would write a history file there.
         builder.environment().put("HOME", "/dev/null");
         var started = new Running(builder.start());
         running = Optional.of(started);
@@ -97,7 +96,7 @@ final class Coprocess {
         endOnceIdle(started, idle);
     }
 
-    /** The next batch gets another process. */
+    /** Stops the process. The next batch starts a new one. */
     synchronized void end() {
         running.ifPresent(process -> process.process.destroyForcibly());
         running = Optional.empty();
@@ -129,7 +128,7 @@ final class Coprocess {
         }
 
         List<String> ask(List<String> lines) throws IOException {
-            // Both ways at once: a pipe that is full would stop the other side.
+            // Write and read concurrently, because a full pipe would block the other side.
             Thread.startVirtualThread(() -> write(lines));
             var said = new ArrayList<String>();
             boolean last = false;
@@ -152,11 +151,11 @@ final class Coprocess {
                 input.write(text.append(END).append('\n').toString().getBytes(StandardCharsets.UTF_8));
                 input.flush();
             } catch (IOException ended) {
-                // Whoever reads learns it as well, and what it said last.
+                // The reader also notices the exit, and reports the last output.
             }
         }
 
-        /** The beginning of the next line, however long that is. */
+        /** Reads the next line, truncated to the length limit. */
         private String readLine(List<String> said) throws IOException {
             var line = new StringBuilder();
             int next = output.read();
@@ -167,7 +166,7 @@ final class Coprocess {
                 next = output.read();
             }
             if (next < 0) {
-                throw new IOException("it ended: " + (said.isEmpty() ? line : said.getLast()));
+                throw new IOException("the process exited: " + (said.isEmpty() ? line : said.getLast()));
             }
             return line.toString();
         }

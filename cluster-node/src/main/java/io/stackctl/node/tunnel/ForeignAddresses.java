@@ -6,12 +6,12 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * The addresses of a network that are on other nodes; those here the bridge finds by itself. Goes on from one picture to the next by what
- * differs.
+ * The addresses of a network that are on other nodes; the bridge learns local addresses by itself. Updated
+ * incrementally from one desired node state to the next.
  *
- * @param all address to node, as the managers say
- * @param here this node's address among those
- * @param foreign what is left
+ * @param all the node of each address, as published by the managers
+ * @param here this node's address, as it appears in {@code all}
+ * @param foreign the entries that are on other nodes
  */
 record ForeignAddresses(Table<Ipv4Address, String> all, Optional<String> here, Table<Ipv4Address, String> foreign) {
     static final ForeignAddresses NONE = new ForeignAddresses(Table.empty(), Optional.empty(), Table.empty());
@@ -30,7 +30,10 @@ record ForeignAddresses(Table<Ipv4Address, String> all, Optional<String> here, T
         return new ForeignAddresses(endpoints, node, changes.left);
     }
 
-    /** Those that lead to other nodes; {@code own}: addresses here, which count while nobody says which node this is. */
+    /**
+     * Returns the addresses on other nodes. {@code own} lists the local addresses, which are excluded while this node's
+     * own address is unknown.
+     */
     Table<Ipv4Address, String> besides(Collection<Ipv4Address> own) {
         var left = foreign;
         if (here.isEmpty()) {

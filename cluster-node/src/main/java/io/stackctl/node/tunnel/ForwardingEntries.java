@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** Behind which nodes the addresses on a VXLAN device are, as the kernel was told. */
+/** Maintains a VXLAN device's forwarding and neighbor entries, which map each address to its node. */
 final class ForwardingEntries {
     private final HostProgram ip;
     private final HostProgram fdb;
@@ -21,8 +21,8 @@ final class ForwardingEntries {
     private Table<Ipv4Address, String> known;
 
     /**
-     * @param bridged the device is a port of a bridge, which has to know the addresses as well
-     * @param known what an earlier life of the daemon may have told
+     * @param bridged whether the device is a port of a bridge, which needs the entries too
+     * @param known the entries that an earlier run of the daemon may have left
      */
     ForwardingEntries(
             HostProgram ip, HostProgram fdb, String device, boolean bridged, Table<Ipv4Address, String> known) {
@@ -30,8 +30,8 @@ final class ForwardingEntries {
     }
 
     /**
-     * {@code by}: the interface by which all of it goes to the nodes. Without it the kernel takes the usual way, whatever the device says.
-     * {@code ipv6}: where the same containers have their IPv6 addresses.
+     * {@code by} is the interface through which all traffic to the nodes is sent. Without it the kernel uses the normal
+     * route, regardless of the device's settings. {@code ipv6} is the subnet of the same containers' IPv6 addresses.
      */
     ForwardingEntries(
             HostProgram ip,
@@ -50,7 +50,7 @@ final class ForwardingEntries {
         this.known = known;
     }
 
-    /** Address to node. What fails is told whole the next time. */
+    /** Applies the mapping from address to node. After a failure, the next call rewrites all affected entries. */
     void set(Table<Ipv4Address, String> wanted) throws IOException {
         var forgotten = new ArrayList<String>();
         var forwards = new ArrayList<String>();
@@ -74,7 +74,7 @@ final class ForwardingEntries {
                     if (bridged) {
                         forgotten.add("fdb del %s dev %s master".formatted(HardwareAddress.of(address), device));
                     }
-                    // To remove one that is not there would count as a failure.
+                    // Replace first, because deleting a missing entry would count as a failure.
                     addresses(address).forEach(one -> {
                         neighbours.add(neighbour(one, address));
                         neighbours.add("neigh del %s dev %s".formatted(one, device));
@@ -84,7 +84,8 @@ final class ForwardingEntries {
             try {
                 tell(forgotten, forwards, neighbours);
             } catch (IOException refused) {
-                // The kernel may have taken any part of it, so each is told again or removed, whatever is wanted next.
+                // The kernel may have applied any subset, so the next call must rewrite or remove each of these
+                // entries.
                 touched.forEach(address -> known = known.with(address, ""));
                 throw refused;
             }
@@ -105,7 +106,7 @@ final class ForwardingEntries {
         }
     }
 
-    /** All that a container has on the network, by its IPv4 address. */
+    /** Returns all of a container's addresses on the network, given its IPv4 address. */
     private List<String> addresses(Ipv4Address address) {
         return ipv6.map(subnet ->
                         List.of(address.toString(), subnet.beside(address).toString()))
@@ -123,11 +124,11 @@ final class ForwardingEntries {
             throw failure.getCause() instanceof IOException refused ? refused : new IOException(failure.getCause());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while the kernel was told of neighbours");
+            throw new IOException("interrupted while updating neighbor entries");
         }
     }
 
-    /** Whether the kernel still has what it was told. */
+    /** Whether the kernel still has all entries. */
     boolean areIn(KernelEntries kernel) {
         return known.keys()
                 .allMatch(address ->

@@ -4,7 +4,10 @@ import io.stackctl.spec.Ipv4Address;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
-/** The address of an interface follows from its IP address on every node and engine, so others know it beforehand. */
+/**
+ * Derives a MAC address from an IP address, the same way on every node and engine, so that other nodes know it in
+ * advance.
+ */
 public final class HardwareAddress {
     private static final HexFormat TEXT = HexFormat.ofDelimiter(":");
     private static final byte[] PREFIX = {0x02, 0x42};

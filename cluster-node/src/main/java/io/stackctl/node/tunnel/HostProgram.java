@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A program of the machine that changes its network, such as {@code ip}: many changes take one process. */
+/** Runs a host networking program such as {@code ip}. Many changes share one process. */
 public final class HostProgram {
     private static final List<String> FOLDERS = List.of("/usr/sbin", "/sbin", "/usr/bin", "/bin", "/usr/local/sbin");
     private static final Path INTERFACES = Path.of("/sys/class/net");
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final int WORDS_MOST = 500;
 
-    /** So long after the last change a process that stays for further ones has nothing more to do. */
+    /** A long-running process is stopped after this much time without a change. */
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     private final List<String> start;
@@ -33,12 +33,12 @@ public final class HostProgram {
         this.ruleset = new RulesetChanges(start, LIMIT, IDLE);
     }
 
-    /** {@code start}: the words that start it; its own name is the last. */
+    /** {@code start} is the command line; its last element is the program itself. */
     public static HostProgram of(List<String> start) {
         return new HostProgram(start);
     }
 
-    /** Empty where it is not installed. */
+    /** Returns empty if the program is not installed. */
     public static Optional<HostProgram> find(String name) {
         return FOLDERS.stream()
                 .map(folder -> Path.of(folder, name))
@@ -47,28 +47,34 @@ public final class HostProgram {
                 .map(program -> of(List.of(program.toString())));
     }
 
-    /** The program beside this one whose name goes on with that, such as {@code iptables-restore}. */
+    /** Returns the sibling program whose name has this suffix, such as {@code iptables-restore}. */
     public HostProgram beside(String ending) {
         var words = new ArrayList<>(start);
         words.set(words.size() - 1, start.getLast() + ending);
         return of(words);
     }
 
-    /** Each line is a command of {@code ip} or {@code bridge}. One that fails changes nothing for the others, and is told. */
+    /**
+     * Runs {@code ip} or {@code bridge} commands. A failed command does not affect the others, and is thrown
+     * afterwards.
+     */
     public void doAll(List<String> lines) throws IOException {
         doAll(List.of(), lines);
     }
 
-    /** Each line is a command of {@code ip} or {@code bridge}. Those that fail are passed over. */
+    /** Runs {@code ip} or {@code bridge} commands and ignores failures. */
     void tryAll(List<String> lines) {
         try {
             doAll(lines, List.of());
         } catch (IOException _) {
-            // What was to go was gone.
+            // The objects to remove were already gone.
         }
     }
 
-    /** Each line is a command of {@code ip} or {@code bridge}. Those of the first list may fail: what was to go is gone. */
+    /**
+     * Runs {@code ip} or {@code bridge} commands. The {@code removals} may fail, because their targets may already be
+     * gone.
+     */
     void doAll(List<String> removals, List<String> lines) throws IOException {
         var all = new ArrayList<>(removals);
         all.addAll(lines);
@@ -91,7 +97,7 @@ public final class HostProgram {
         }
     }
 
-    /** Changes the firewall in one step, one statement a line; of {@code nft} alone. */
+    /** Changes the firewall atomically, given one statement per line. Only for {@code nft}. */
     public void change(String statements) throws IOException {
         if (!ruleset.take(statements)) {
             var _ = run(statements, "-f", "-");
@@ -111,18 +117,18 @@ public final class HostProgram {
         }
     }
 
-    /** Whether that interface is a VXLAN device that sends to that port; of {@code ip} alone. */
+    /** Whether the interface is a VXLAN device that sends to the given port. Only for {@code ip}. */
     boolean hasTunnel(String device, int port) throws IOException {
         return hasTunnel(device, port, "");
     }
 
-    /** {@code way}: by which other device it sends, and from which address, as {@code ip} writes it; empty for any. */
+    /** {@code way} is the source address and underlying device as {@code ip} prints them; empty matches any. */
     boolean hasTunnel(String device, int port, String way) throws IOException {
         var said = run("", "-d", "link", "show", device);
         return said.contains(" dstport " + port + " ") && said.contains(way);
     }
 
-    /** It ran to its end, and said that it could not do what it was asked. */
+    /** The program ran to completion and reported a failure. */
     public static final class Refusal extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -132,17 +138,17 @@ public final class HostProgram {
     }
 
     /**
-     * Runs it to its end.
+     * Runs the program to completion.
      *
-     * @param input what it reads
-     * @return what it said
-     * @throws IOException it failed, with its own words, or took too long
+     * @param input its standard input
+     * @return its standard output followed by its standard error
+     * @throws IOException if it fails or times out; the message includes its output
      */
     public String run(String input, String... arguments) throws IOException {
         return ended(input, arguments).words();
     }
 
-    /** The same for what is long and printed piece by piece: warnings could stand in the middle of its lines, and are left out. */
+    /** Like {@link #run}, but returns only standard output, so that warnings cannot corrupt a long listing. */
     public String list(String... arguments) throws IOException {
         return ended("", arguments).said();
     }
@@ -171,20 +177,20 @@ public final class HostProgram {
         var command = new ArrayList<>(start);
         command.addAll(List.of(arguments));
         var process = new ProcessBuilder(command).start();
-        // All ways at once: a pipe that is full would stop the other side.
+        // Use all pipes concurrently, because a full pipe would block the other side.
         Thread.startVirtualThread(() -> write(process, input));
         var said = reading(process.getInputStream());
         var complaints = reading(process.getErrorStream());
         try {
             if (!process.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                throw new IOException(name() + " did not end within " + LIMIT.toSeconds() + " s");
+                throw new IOException(name() + " timed out after " + LIMIT.toSeconds() + " s");
             }
             return new Ended(process.exitValue(), said.join(), complaints.join());
         } catch (InterruptedException _) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while " + name() + " ran");
+            throw new IOException("interrupted while running " + name());
         }
     }
 
@@ -192,7 +198,7 @@ public final class HostProgram {
         try (var stream = process.getOutputStream()) {
             stream.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException _) {
-            // It ended before it had read all, and says why.
+            // The process exited before reading all input; its output gives the reason.
         }
     }
 

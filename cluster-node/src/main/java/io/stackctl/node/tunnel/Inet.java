@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 
-/** Addresses of the cluster's state as those of the JDK. */
+/** Converts the cluster state's address types to JDK addresses. */
 public final class Inet {
     private Inet() {}
 
@@ -21,12 +21,12 @@ public final class Inet {
                 .array());
     }
 
-    /** {@code address}: four bytes, or sixteen. */
+    /** {@code address} has 4 or 16 bytes. */
     public static InetAddress of(byte[] address) {
         try {
             return InetAddress.getByAddress(address);
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("four bytes are an address, and sixteen", e);
+            throw new IllegalStateException("an IP address must have 4 or 16 bytes", e);
         }
     }
 }

@@ -8,23 +8,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** The numbers that the kernel has given to the interfaces of some commands. One that is made anew gets another. */
+/** Tracks the kernel's indexes of the interfaces that commands refer to. A recreated interface gets a new index. */
 final class InterfaceNumbers {
-    /** What stands before a name in commands of {@code ip} and {@code bridge}. What is no name may follow as well: then there is no such interface. */
+    /**
+     * Keywords that precede an interface name in {@code ip} and {@code bridge} commands. A false match is harmless,
+     * because no such interface exists.
+     */
     private static final List<String> BEFORE_NAMES = List.of(" dev ", " via ", " master ", "link set ", "link del ");
 
-    /** Those of networks that are long gone are among them. */
+    /** Bounds the cache, which also holds interfaces of networks that were removed long ago. */
     private static final int KNOWN_MOST = 10_000;
 
     private final Path interfaces;
     private final Map<String, String> known = new HashMap<>();
 
-    /** {@code interfaces}: where the kernel shows them. */
+    /** {@code interfaces} is the directory in which the kernel lists them. */
     InterfaceNumbers(Path interfaces) {
         this.interfaces = interfaces;
     }
 
-    /** Whether each interface that the commands name has the number that it had in earlier ones. */
+    /** Whether every interface in the commands still has the index that it had for earlier commands. */
     boolean stayIn(List<String> commands) {
         var names = new TreeSet<String>();
         for (var command : commands) {

@@ -6,7 +6,10 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What the kernel knows at one moment of where packets go, on all interfaces. Two short processes, whatever there is. */
+/**
+ * A snapshot of the kernel's neighbor and forwarding entries on all interfaces. Reading it always takes two short
+ * processes.
+ */
 final class KernelEntries {
     /** {@code 10.0.0.3 dev vx-1 lladdr 02:42:0a:00:00:03 PERMANENT}. */
     private static final Pattern NEIGHBOUR = Pattern.compile("(?m)^(\\S+) dev (\\S+) lladdr (\\S+) ");
@@ -32,12 +35,15 @@ final class KernelEntries {
         }
     }
 
-    /** Whether the device answers for an address of whoever has that IPv4 address. */
+    /** Whether the device resolves {@code address} to the MAC address derived from {@code of}. */
     boolean knows(String device, String address, Ipv4Address of) {
         return there.contains(device + " " + address + " " + HardwareAddress.of(of));
     }
 
-    /** Whether packets for the hardware address go to that node, {@code ADDRESS} or {@code ADDRESS via INTERFACE}, by the device, and, where it is a port of a bridge, reach the device. */
+    /**
+     * Whether the device forwards packets for the address's MAC address to the node ({@code ADDRESS} or {@code ADDRESS
+     * via INTERFACE}) and, if the device is a bridge port, the bridge forwards them to the device.
+     */
     boolean lead(String device, Ipv4Address address, String node, boolean bridged) {
         var mac = HardwareAddress.of(address);
         return there.contains(device + " " + mac + " dst " + node)

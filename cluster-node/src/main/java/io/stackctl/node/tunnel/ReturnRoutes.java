@@ -12,10 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /*
- * A rule for each node, between two that lead everything else past them: else each packet of the machine would be compared with all of
- * them. The three priorities are neighbours, so that no rule of the machine's own is passed over.
+ * There is one routing rule per node, between two rules that let all other traffic skip them; otherwise every packet on
+ * the host would be matched against all of them. The three priorities are adjacent, so that none of the host's own
+ * rules is skipped.
  */
-/** Answers to what another node passed on go back to that node, wherever the client is. */
+/** Routes responses on forwarded connections back to the forwarding node, wherever the client is. */
 public final class ReturnRoutes {
     private static final int PAST = 4153;
     private static final int NODES = 4154;
@@ -25,20 +26,20 @@ public final class ReturnRoutes {
 
     private static final Pattern ROUTE = Pattern.compile("(?m)^default via (\\S+) .*?table (\\d+)");
 
-    /** systemd-networkd removes the rules that it does not know, but for the kernel's. */
+    /** systemd-networkd removes unknown rules unless their protocol is "kernel". */
     private static final String ADD = "rule add protocol kernel ";
 
     private final HostProgram ip;
     private final String device;
     private final TreeSet<Ipv4Address> told = new TreeSet<>();
 
-    /** {@code device}: a new one, or one that an earlier life of the daemon left. */
+    /** {@code device} may be new or left by an earlier run of the daemon. */
     public ReturnRoutes(HostProgram ip, String device) {
         this.ip = ip;
         this.device = device;
     }
 
-    /** {@code nodes}: the addresses of all others on the transit. */
+    /** {@code nodes} holds the transit addresses of all other nodes. */
     public void set(Collection<Ipv4Address> nodes) throws IOException {
         var wanted = new TreeSet<>(nodes);
         if (wanted.equals(told)) {
@@ -72,12 +73,12 @@ public final class ReturnRoutes {
         told.addAll(wanted);
     }
 
-    /** Whether the kernel has taken any. */
+    /** Whether the kernel has accepted any route. */
     boolean wereTaken() {
         return !told.isEmpty();
     }
 
-    /** Whether the kernel still has all that it was told. */
+    /** Whether the kernel still has all rules and routes. */
     boolean areThere() throws IOException {
         if (told.isEmpty()) {
             return true;
@@ -98,7 +99,7 @@ public final class ReturnRoutes {
         return "pref " + NODES + " fwmark " + ConnectionMark.text(mark) + " lookup " + mark;
     }
 
-    /** Finds the marks that have a rule; returns the priorities of all rules. */
+    /** Adds the marks that have a rule to {@code marks}, and returns the priorities of all rules. */
     private Set<Integer> read(Set<Integer> marks) throws IOException {
         var priorities = new HashSet<Integer>();
         var lines = RULE.matcher(ip.run("", "rule", "show"));
@@ -112,7 +113,7 @@ public final class ReturnRoutes {
         return priorities;
     }
 
-    /** Takes away what {@link #set} made. */
+    /** Removes the rules that {@link #set} created. */
     public static void removeAll(HostProgram ip) throws IOException {
         var marks = new TreeSet<Integer>();
         var priorities = new ReturnRoutes(ip, "").read(marks);

@@ -6,28 +6,28 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /*
- * The program reads all that a file has before it begins, so one that stays has to believe that it talks to a person: then it takes what stands
- * on one line as one step. Some distributions build it without that, or so that it repeats what it reads.
+ * nft reads a whole file before executing it, so a long-running process must use interactive mode, where each line is
+ * one transaction. Some distributions build nft without that mode, or with one that echoes its input.
  */
-/** Small changes of {@code nft}, each in one step for all traffic. */
+/** Applies small nftables changes atomically through a long-running {@code nft} process. */
 final class RulesetChanges {
-    /** It reads a person's words one character at a time. */
+    /** Interactive mode reads its input one character at a time. */
     private static final int TEXT_MOST = 8 << 10;
 
-    /** A complaint: what is wrong, the line, and a mark below the place. */
+    /** Lines in an error: the message, the input line, and a position marker. */
     private static final int COMPLAINT = 3;
 
     private final Coprocess process;
     private boolean usable = true;
     private boolean tried;
 
-    /** {@code program}: the words that start it; for the times see {@link Coprocess}. */
+    /** {@code program} is the command line. For the durations, see {@link Coprocess}. */
     RulesetChanges(List<String> program, Duration limit, Duration idle) {
         this.process =
                 new Coprocess(Stream.concat(program.stream(), Stream.of("-i")).toList(), limit, idle);
     }
 
-    /** Whether a change of that text can be made here; any can be made by a process of its own. */
+    /** Whether the long-running process can apply this change. Otherwise it needs a separate process. */
     synchronized boolean take(String statements) {
         if (usable && !tried) {
             tried = true;
@@ -48,7 +48,10 @@ final class RulesetChanges {
         }
     }
 
-    /** Makes the change, one statement a line. Returns what is wrong with it, and then changes nothing; empty when it is made. */
+    /**
+     * Applies the change, given one statement per line. Returns empty on success; otherwise returns the errors and
+     * changes nothing.
+     */
     List<String> make(String statements) throws IOException {
         var said = process.ask(List.of(String.join("; ", statements.lines().toList())));
         return said.subList(0, said.size() - COMPLAINT);

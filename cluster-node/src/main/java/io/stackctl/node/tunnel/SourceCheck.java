@@ -4,15 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The kernel's check whether a packet came by the interface by which it would be answered. */
+/**
+ * Configures reverse path filtering, the kernel's check that a packet arrived on the interface that would carry its
+ * response.
+ */
 final class SourceCheck {
     private static final Path SOURCES = Path.of("/proc/sys/net/ipv4/conf");
 
     private SourceCheck() {}
 
     /**
-     * Lets through what came from elsewhere. The kernel takes the stricter of the machine's setting and this one, and an operator may
-     * change the machine's at any time.
+     * Allows packets that arrive on another interface. The kernel combines this setting with the host-wide one, which
+     * an operator can change at any time.
      */
     static void loosen(String device) throws IOException {
         var machine = Files.readString(SOURCES.resolve("all/rp_filter")).strip();

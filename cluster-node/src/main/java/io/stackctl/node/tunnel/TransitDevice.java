@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 
-/** This node's interface on the way by which nodes pass on to each other what comes to published ports. */
+/** This node's interface on the transit network, over which nodes forward connections to published ports. */
 final class TransitDevice {
     static final String NAME = "vx-transit";
 
@@ -23,12 +23,12 @@ final class TransitDevice {
     private final HostProgram fdb;
     private Optional<Told> told = Optional.empty();
 
-    /** All of it is in the kernel, as long as {@link #told} is there. Most pictures bring the same. */
+    /** Fully applied to the kernel while {@link #told} is present. Most updates leave it unchanged. */
     private Optional<Transit> followed = Optional.empty();
 
     private boolean stale;
 
-    /** What the kernel was told of this node, and of the others. */
+    /** The configuration applied to the kernel for this node and the other nodes. */
     private record Told(Ipv4Address own, int port, int prefix, ForwardingEntries entries, ReturnRoutes routes) {
         boolean isOf(Transit transit) {
             return own.equals(transit.own()) && port == transit.port() && prefix == transit.prefix();
@@ -40,12 +40,12 @@ final class TransitDevice {
         this.fdb = fdb;
     }
 
-    /** Nodes of one machine, as tests have them, share its interfaces: there is nothing to pass on between them. */
+    /** Nodes on the same host, as in tests, share its interfaces and need no forwarding. */
     static boolean leadsAnywhere(Transit transit) {
         return transit.nodes().values().stream().distinct().count() > 1;
     }
 
-    /** One that a node left behind which this machine was before is another's. */
+    /** Whether the device belongs to {@code owner}. A device left by a former node on this host does not. */
     private static boolean isOf(String owner) throws IOException {
         var alias = INTERFACES.resolve(NAME).resolve("ifalias");
         return Files.exists(alias) && Files.readString(alias).strip().equals(owner);
@@ -58,7 +58,7 @@ final class TransitDevice {
         }
     }
 
-    /** Whether it still is as it was made. What is not is made anew when the transit is followed the next time. */
+    /** Whether the device is still configured correctly. If not, the next {@link #follow} sets it up again. */
     boolean isWhole(Transit transit, String owner, KernelEntries kernel) throws IOException {
         var face = Optional.ofNullable(NetworkInterface.getByName(NAME));
         boolean whole = isOf(owner)
@@ -77,7 +77,7 @@ final class TransitDevice {
         return whole;
     }
 
-    /** An earlier life of the daemon may have made it for another address or port. */
+    /** An earlier run of the daemon may have created the device with another address or port. */
     private boolean fits(Transit transit) throws IOException {
         var face = NetworkInterface.getByName(NAME);
         return face != null
@@ -103,7 +103,7 @@ final class TransitDevice {
         }
         if (!isOf(owner)) {
             if (told.isPresent() && Files.exists(INTERFACES.resolve(NAME))) {
-                throw new IOException("another daemon of this machine has taken the interface " + NAME);
+                throw new IOException("another daemon on this host owns the interface " + NAME);
             }
             remove();
             ip.doAll(List.of(
@@ -132,19 +132,19 @@ final class TransitDevice {
         }
         stale = true;
         told.get().entries().set(others);
-        // A kernel without routing rules refuses them from the first on, and its networks work.
+        // A kernel without routing rules rejects them from the start, and its networks still work.
         stale = told.get().routes().wereTaken();
         told.get().routes().set(others.keys().toList());
         stale = false;
         followed = Optional.of(transit);
     }
 
-    /** Whether it is there, and the kernel has not taken the ways to the other nodes. */
+    /** Whether the device exists but the routes to other nodes failed to apply. */
     boolean isStale() {
         return stale;
     }
 
-    /** What comes from clients of other nodes is not on its way from where this node would answer them. */
+    /** Forwarded client traffic arrives on a different interface than this node's route to the client. */
     private static void letClientsThrough() throws IOException {
         SourceCheck.loosen(NAME);
     }

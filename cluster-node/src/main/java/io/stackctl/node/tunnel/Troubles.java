@@ -3,7 +3,7 @@ package io.stackctl.node.tunnel;
 import java.io.IOException;
 import java.util.Optional;
 
-/** What went wrong in steps that do not need each other: one that fails keeps no other from being done. */
+/** Collects failures of independent steps, so that one failure does not prevent the other steps. */
 final class Troubles {
     private Optional<IOException> first = Optional.empty();
 
@@ -24,7 +24,7 @@ final class Troubles {
         }
     }
 
-    /** Once all steps are done. */
+    /** Call after all steps have run. */
     void throwFirst() throws IOException {
         if (first.isPresent()) {
             throw first.get();

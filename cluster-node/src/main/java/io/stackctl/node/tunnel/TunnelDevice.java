@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The VXLAN device of one network on this node, a port of the network's bridge. It answers for the addresses that it was told,
- * and sends their packets to the nodes that it was told; what it does not know goes nowhere.
+ * The VXLAN device of one network on this node, attached to the network's bridge. It answers neighbor requests for
+ * configured addresses and sends their packets to the configured nodes. Traffic to unknown addresses is dropped.
  */
 final class TunnelDevice {
     static final String PREFIX = "vx-";
@@ -26,13 +26,13 @@ final class TunnelDevice {
     private static final Path INTERFACES = Path.of("/sys/class/net");
     private static final Path IPV6 = Path.of("/proc/sys/net/ipv6/conf");
 
-    /** What {@link Bridge#hash} makes; others may have devices whose names begin in the same way. */
+    /** Matches names built with {@link Bridge#hash}. Other software may have devices with the same prefix. */
     private static final Pattern OURS = Pattern.compile(PREFIX + "[0-9a-f]{12}");
 
-    /** Lines of {@code ip neigh show}: an address, and its rest. */
+    /** Captures the address at the start of each line of {@code ip neigh show}. */
     private static final Pattern NEIGHBOUR = Pattern.compile("(?m)^(\\d+\\.\\d+\\.\\d+\\.\\d+)\\s");
 
-    /** As the kernel marks an interface that somebody has switched on. */
+    /** The kernel's IFF_UP interface flag. */
     private static final int IS_UP = 1;
 
     private final HostProgram ip;
@@ -41,7 +41,7 @@ final class TunnelDevice {
     private final String bridge;
     private final NodeId owner;
 
-    /** {@code owner}: written on the device, since other daemons of this machine may have some too. */
+    /** {@code owner} is stored as the device's alias, because other daemons on this host may have devices too. */
     TunnelDevice(HostProgram ip, HostProgram fdb, NetworkId network, NodeId owner) {
         this.ip = ip;
         this.fdb = fdb;
@@ -64,12 +64,12 @@ final class TunnelDevice {
                 .orElse(List.of());
     }
 
-    /** Whether the engine has made the network's bridge. */
+    /** Whether the engine has created the network's bridge. */
     boolean hasBridge() {
         return Files.exists(INTERFACES.resolve(bridge).resolve("bridge"));
     }
 
-    /** Whether it is there, is up and joins the bridge. */
+    /** Whether the device exists, is up and is attached to the bridge. */
     boolean joins() {
         return hasBridge()
                 && Files.exists(INTERFACES.resolve(bridge).resolve("brif").resolve(name))
@@ -87,7 +87,7 @@ final class TunnelDevice {
         }
     }
 
-    /** Gives the bridge the hardware address by which other nodes know it. */
+    /** Gives the bridge the MAC address that other nodes expect. */
     void nameBridge(Ipv4Address gateway) throws IOException {
         var wanted = HardwareAddress.of(gateway);
         if (!Files.readString(INTERFACES.resolve(bridge).resolve("address"))
@@ -97,16 +97,16 @@ final class TunnelDevice {
         }
     }
 
-    /** The bridge's own. */
+    /** Returns the bridge's MTU. */
     int mtu() throws IOException {
         return Integer.parseInt(
                 Files.readString(INTERFACES.resolve(bridge).resolve("mtu")).strip());
     }
 
     /**
-     * Makes it a port of the bridge, with the bridge's own MTU: what does not fit the way there is sent in pieces.
+     * Attaches the device to the bridge with the bridge's MTU. Packets too large for the network path are fragmented.
      *
-     * @param address of this node, for a network that is encrypted; empty for others
+     * @param address this node's address for an encrypted network; otherwise empty
      */
     void join(Tunnel tunnel, Optional<String> address) throws IOException {
         var way = address.map(own -> " local " + own + " dev " + WireguardDevice.NAME + " ");
@@ -123,7 +123,7 @@ final class TunnelDevice {
         ip.doAll(lines);
     }
 
-    /** Their bridges are gone with the engine or the node that had them, and their numbers may be given again. */
+    /** Removes devices whose bridge disappeared with its engine or node, because their VXLAN IDs may be reused. */
     private void removeAbandoned() throws IOException {
         try (var found = Files.newDirectoryStream(INTERFACES, PREFIX + "*")) {
             for (var path : found) {
@@ -138,8 +138,8 @@ final class TunnelDevice {
     }
 
     /**
-     * Whether it can answer for addresses of IPv6: not on a machine where that is switched off, or with an MTU that is too
-     * small for it.
+     * Whether the device can handle IPv6 addresses. It cannot if the host has IPv6 disabled or the MTU is too small for
+     * IPv6.
      */
     private boolean takesIpv6() {
         var off = IPV6.resolve(name).resolve("disable_ipv6");
@@ -156,7 +156,7 @@ final class TunnelDevice {
         }
     }
 
-    /** With the addresses that it answers for already, as an earlier life of the daemon may have left them. */
+    /** Returns the device's entries, including any that an earlier run of the daemon left. */
     ForwardingEntries entries(boolean encrypted, Optional<Ipv6Subnet> ipv6) throws IOException {
         var known = Table.<Ipv4Address, String>empty();
         var lines = NEIGHBOUR.matcher(ip.run("", "neigh", "show", "dev", name, "nud", "permanent"));
@@ -174,7 +174,7 @@ final class TunnelDevice {
                 ipv6.filter(_ -> takesIpv6()));
     }
 
-    /** Names of all that this node has made, those of networks that it has left among them. */
+    /** Returns the names of all devices that this node created, including those of networks that it has left. */
     static List<String> all(NodeId owner) throws IOException {
         try (var found = Files.newDirectoryStream(INTERFACES, PREFIX + "*")) {
             var names = new ArrayList<String>();

@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets the containers of this node reach those of other nodes on the same network. */
+/** Connects this node's containers to containers on other nodes in the same overlay network. */
 public final class Tunnels implements NetworkJoiner {
-    /** This node's interface on the way by which nodes pass on what comes to published ports. */
+    /** This node's interface on the transit network, over which nodes forward connections to published ports. */
     public static final String TRANSIT = TransitDevice.NAME;
 
-    /** The interface by which the packets of encrypted networks come. */
+    /** The interface that carries the traffic of encrypted networks. */
     public static final String WIREGUARD = WireguardDevice.NAME;
 
     private static final Logger LOG = LoggerFactory.getLogger(Tunnels.class);
@@ -42,24 +42,24 @@ public final class Tunnels implements NetworkJoiner {
     private final String address;
     private final Supplier<List<String>> clusterHosts;
     private final VxlanSupport vxlan = new VxlanSupport();
-    /** As it was last, while an interface waits for its address. */
+    /** The last known data path, used while the interface has no address. */
     private Optional<DataPath> path = Optional.empty();
 
     private final Map<NetworkId, ForwardingEntries> joined = new HashMap<>();
     private final Map<NetworkId, ForeignAddresses> foreign = new HashMap<>();
     private Optional<NodePicture> latest = Optional.empty();
-    /** No manager has said yet whether {@link #latest} still holds. */
+    /** True until a manager has confirmed that {@link #latest} is still current. */
     private boolean kept;
 
-    /** A tunnel has not taken where the addresses of {@link #latest} are. */
+    /** Whether a tunnel failed to apply the address locations in {@link #latest}. */
     private boolean stale;
 
     private Optional<TransitDevice> transit = Optional.empty();
     private final WireguardDevice wireguard;
 
     /**
-     * {@code address}: where other nodes send packets for containers here, or the interface that has it, whichever it is at the time;
-     * empty for the one by which the node is known.
+     * {@code address} is the address to which other nodes send overlay traffic, or an interface whose current address
+     * is used. If empty, the node's advertised address is used.
      */
     public Tunnels(NodeId node, String address) {
         this(node, address, List::of);
@@ -74,13 +74,16 @@ public final class Tunnels implements NetworkJoiner {
         find();
     }
 
-    /** Whoever installs the package need not restart the daemon. */
+    /** The package can be installed without restarting the daemon. */
     private void find() {
         ip = ip.or(() -> HostProgram.find("ip"));
         fdb = fdb.or(() -> HostProgram.find("bridge"));
     }
 
-    /** How this node takes part in networks over several nodes; empty when its kernel or programs do not let it. */
+    /**
+     * Returns how this node takes part in overlay networks, or empty if the kernel or the installed programs do not
+     * support them.
+     */
     public synchronized Optional<DataPath> describe() {
         find();
         path = ip.isPresent() && fdb.isPresent() && vxlan.isThere(ip.get())
@@ -92,11 +95,11 @@ public final class Tunnels implements NetworkJoiner {
         return path;
     }
 
-    /** The engine has made the network's bridge, or may have made it anew. */
+    /** Called after the engine has created, or may have recreated, the network's bridge. */
     @Override
     public synchronized void join(NetworkAssignment network) throws IOException {
         if (isEncrypted(network) && awaitsAddress()) {
-            // Its tasks start all the same, as they were told.
+            // The network's tasks still start as assigned.
             return;
         }
         lead(network);
@@ -115,15 +118,14 @@ public final class Tunnels implements NetworkJoiner {
         }
         boolean encrypted = network.tunnel().get().vxlan().encrypted();
         if (encrypted && way().isEmpty()) {
-            // Nobody has said yet by which address the others know this node, or there are none.
+            // This node's address is not known yet, or there are no other nodes.
             return;
         }
         if (!device.joins() || !joined.containsKey(network.id())) {
             if (encrypted) {
                 var way = way().orElseThrow();
                 if (awaitsAddress()) {
-                    throw new IOException("no interface has " + own(way) + ", by which other nodes knew this one:"
-                            + " encrypted networks wait for that address, or for a manager");
+                    throw new IOException("no interface has " + own(way) + ", this node's last known address; encrypted networks are unavailable until that address " + "returns or a manager is reachable");
                 }
                 int mtu = WireguardDevice.mtu(underlayMtu(), device.mtu());
                 wireguard.hold(ip.get(), own(way), way.wireguardPort(), mtu);
@@ -140,8 +142,9 @@ public final class Tunnels implements NetworkJoiner {
     }
 
     /**
-     * Whether no interface has the address that this node had before the daemon began. As long as no manager says that it still is this
-     * node's, such as behind NAT, it may be another machine's, which would not be reached any more if this one took it.
+     * Whether no interface has the address that this node had before the daemon started. Until a manager confirms that
+     * the address is still this node's, as it can be behind NAT, it may belong to another host, which would become
+     * unreachable if this node claimed it.
      */
     private boolean awaitsAddress() throws IOException {
         var own = way().map(Tunnels::own).filter(known -> kept && !known.equals(address));
@@ -150,7 +153,7 @@ public final class Tunnels implements NetworkJoiner {
                 && !(ip.isPresent() && wireguard.has(ip.get(), own.get()));
     }
 
-    /** By which nodes reach each other, once there are several. */
+    /** Returns the transit network, which exists once there are several nodes. */
     private Optional<Transit> way() {
         return latest.flatMap(NodePicture::transit)
                 .filter(transit -> transit.nodes().containsKey(transit.own()));
@@ -160,7 +163,10 @@ public final class Tunnels implements NetworkJoiner {
         return Optional.ofNullable(transit.nodes().get(transit.own())).orElseThrow();
     }
 
-    /** Those with tasks on encrypted networks of this node, and no others: nobody else is to send anything into them. */
+    /**
+     * Configures as peers only the nodes with tasks on this node's encrypted networks, so that no other node can send
+     * traffic into them.
+     */
     private void reachPeers() throws IOException {
         var behind = new TreeSet<String>();
         for (var network : encrypted()) {
@@ -184,7 +190,7 @@ public final class Tunnels implements NetworkJoiner {
         }
     }
 
-    /** The encrypted networks that lead to other nodes. */
+    /** Returns the encrypted networks that are connected to other nodes. */
     private List<NetworkId> encrypted() {
         return latest.stream()
                 .flatMap(picture -> picture.networks().values().stream())
@@ -199,9 +205,9 @@ public final class Tunnels implements NetworkJoiner {
     }
 
     /**
-     * Whether that node answers to encrypted packets; empty when this one shares no encrypted network with it.
+     * Whether the node responds to encrypted packets; empty if this node shares no encrypted network with it.
      *
-     * @param other its address on the transit
+     * @param other the node's transit address
      */
     public synchronized Optional<Boolean> encryptedWay(Ipv4Address other) {
         try {
@@ -213,16 +219,19 @@ public final class Tunnels implements NetworkJoiner {
     }
 
     /**
-     * Where the addresses of each network are by now; when this returns, packets go there.
+     * Applies the current location of every address. When this returns, packets are sent there.
      *
-     * @throws IOException something could not be had; all else follows
+     * @throws IOException if a step failed; all other steps are still applied
      */
     public synchronized void follow(NodePicture picture) throws IOException {
         kept = false;
         followAll(picture);
     }
 
-    /** Follows what an earlier life of the daemon kept on disk. Since then another machine may have got this one's address. */
+    /**
+     * Applies the state that an earlier run of the daemon saved to disk. Another host may have received this host's
+     * address since then.
+     */
     public synchronized void resume(NodePicture picture) throws IOException {
         kept = true;
         followAll(picture);
@@ -231,7 +240,8 @@ public final class Tunnels implements NetworkJoiner {
     private void followAll(NodePicture picture) throws IOException {
         boolean first = latest.isEmpty();
         if (!TunnelDevice.settings(latest).equals(TunnelDevice.settings(Optional.of(picture)))) {
-            // The devices have the port in them, and encrypted ones this node's address: each is made anew.
+            // The port, and this node's address for encrypted networks, are fixed when a device is created, so
+            // recreate all devices.
             joined.clear();
         }
         latest = Optional.of(picture);
@@ -279,19 +289,22 @@ public final class Tunnels implements NetworkJoiner {
         return Underlay.mtu(address, clusterHosts.get());
     }
 
-    /** Whether a tunnel still sends packets where an older picture said. One that cannot be made at all leads nobody astray. */
+    /**
+     * Whether a tunnel still forwards packets according to an older state. A tunnel that could not be created cannot
+     * misroute traffic.
+     */
     public synchronized boolean isStale() {
         return stale;
     }
 
-    /** Whether there are nodes on other machines; empty until the managers have said so. */
+    /** Whether there are nodes on other hosts; empty until the managers have sent that information. */
     public synchronized Optional<Boolean> leadAnywhere() {
         return latest.flatMap(NodePicture::transit).map(TransitDevice::leadsAnywhere);
     }
 
     /**
-     * Puts back what something outside has taken away, such as a program that keeps the machine's network as its own files say.
-     * Cheap while nothing is missing.
+     * Restores interfaces and entries that another program, such as a network manager, has removed. Cheap when nothing
+     * is missing.
      */
     public synchronized void restore() {
         if (latest.isEmpty() || (joined.isEmpty() && transit.isEmpty())) {
@@ -318,15 +331,15 @@ public final class Tunnels implements NetworkJoiner {
             }
             if (!whole) {
                 LOG.warn(
-                        "something has changed the interfaces by which containers reach other nodes: putting them back");
+                        "another program changed the overlay network interfaces; restoring them");
                 followAll(latest.get());
             }
         } catch (IOException failure) {
-            LOG.warn("cannot look after the interfaces between nodes: {}", failure.getMessage());
+            LOG.warn("cannot check or restore the overlay network interfaces: {}", failure.getMessage());
         }
     }
 
-    /** The node is in no cluster any more: nothing of its tunnels stays on the machine. */
+    /** Removes all of the node's tunnels from the host when the node leaves the cluster. */
     public synchronized void removeAll() {
         joined.clear();
         sweep(List.of());
@@ -372,20 +385,20 @@ public final class Tunnels implements NetworkJoiner {
                 ReturnRoutes.removeAll(ip.orElseThrow());
             }
         } catch (IOException failure) {
-            LOG.warn("the interface {} of a network that this node has left stays: {}", device, failure.getMessage());
+            LOG.warn("cannot remove the interface {} of a network that this node has left: {}", device, failure.getMessage());
         }
     }
 
-    /** Removes what an earlier life of the daemon left of networks that the node is not on any more. */
+    /** Removes devices that an earlier run of the daemon left for networks that the node is no longer on. */
     private void sweep(List<String> staying) {
         try {
             var left = new ArrayList<>(TunnelDevice.all(node));
             left.removeAll(staying);
-            // With it the kernel removes the devices that send by it.
+            // Remove WireGuard last, because the kernel also removes the devices that send through it.
             left.sort(Comparator.comparing(WIREGUARD::equals));
             left.forEach(this::remove);
         } catch (IOException failure) {
-            LOG.warn("cannot look for interfaces that were left behind: {}", failure.getMessage());
+            LOG.warn("cannot list leftover interfaces: {}", failure.getMessage());
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The machine's own network, by which packets of containers go to other nodes. */
+/** Inspects the host network that carries container traffic to other nodes. */
 public final class Underlay {
     private static final Path ROUTES = Path.of("/proc/net/route");
     private static final String EVERYWHERE = "00000000";
@@ -27,7 +27,7 @@ public final class Underlay {
 
     private Underlay() {}
 
-    /** Where packets for containers come; empty while the interface that was named has no address. */
+    /** Returns the data path on which overlay traffic arrives; empty while the specified interface has no address. */
     static Optional<DataPath> path(String said, List<String> clusterHosts) {
         try {
             var named = said.isEmpty() ? null : NetworkInterface.getByName(said);
@@ -79,7 +79,7 @@ public final class Underlay {
         }
     }
 
-    /** Not one that is between nodes itself. */
+    /** Returns the interface with this name or address, excluding our own tunnel interfaces. */
     static Optional<NetworkInterface> having(String address) throws SocketException {
         return NetworkInterface.networkInterfaces()
                 .filter(face -> !face.getName().startsWith(TunnelDevice.PREFIX))
@@ -89,7 +89,7 @@ public final class Underlay {
                 .findFirst();
     }
 
-    /** The interface by which this machine reaches the world. */
+    /** Returns the interface of the host's default route. */
     public static Optional<NetworkInterface> outward() throws SocketException {
         try (Stream<String> lines = Files.lines(ROUTES)) {
             var name = lines.map(line -> line.strip().split("\\s+", -1))

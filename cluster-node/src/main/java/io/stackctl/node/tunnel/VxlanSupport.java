@@ -5,7 +5,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Whether this machine lets the daemon make VXLAN devices. It is tried until it has worked once. */
+/** Checks whether this host lets the daemon create VXLAN devices. The check is repeated until it succeeds once. */
 final class VxlanSupport {
     private static final Logger LOG = LoggerFactory.getLogger(VxlanSupport.class);
 
@@ -27,7 +27,7 @@ final class VxlanSupport {
         } catch (IOException cannot) {
             var words = String.valueOf(cannot.getMessage());
             if (!words.equals(obstacle)) {
-                LOG.warn("containers of this node do not reach those of other nodes: {}", words);
+                LOG.warn("containers on this node cannot reach containers on other nodes: {}", words);
                 obstacle = words;
             }
             return false;

@@ -19,36 +19,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * The tunnels of encrypted networks send by this device. Its peers are the other nodes, each with the address that it has outside: so
- * the tunnels need no other addresses, and no routes. What the device has no peer for goes nowhere.
- *
- * The device outlives the daemon, and the daemon takes the key back from it. Else every restart would break what containers say to each
- * other until all nodes had heard of a new key.
+ * The tunnels of encrypted networks send through this device. Its peers are the other nodes, each with its underlay
+ * address, so the tunnels need no extra addresses or routes. Traffic without a peer is dropped. The device outlives the
+ * daemon, which reads the key back from it. Otherwise every restart would interrupt container traffic until all nodes
+ * had received the new key.
  */
-/** This node's end of the encrypted ways to other nodes. */
+/** This node's WireGuard device, which encrypts traffic to other nodes. */
 final class WireguardDevice {
-    /** With the prefix of all interfaces between nodes. */
+    /** Has the same prefix as all tunnel interfaces. */
     static final String NAME = TunnelDevice.PREFIX + "wireguard";
 
     private static final Logger LOG = LoggerFactory.getLogger(WireguardDevice.class);
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
-    /** The program reads the private key there: never from a disk, and not from its arguments, which everybody sees. */
+    /**
+     * wg reads the private key from standard input, never from disk or from its arguments, which every user can see.
+     */
     private static final String INPUT = "/proc/self/fd/0";
 
     /**
-     * Reserved for what needs an address and uses none (RFC 7600). Where the machine checks the sources of packets, the kernel takes nothing
-     * from an interface that has none.
+     * The IPv4 dummy address (RFC 7600). With reverse path filtering, the kernel drops all traffic from an interface
+     * without an address.
      */
     private static final String DUMMY = "192.0.0.8";
 
-    /** Peers that one call changes: a command line has an end. */
+    /** Peers changed per call, to stay within the command line limit. */
     private static final int PEERS_AT_ONCE = 200;
 
-    /** Seconds. Keeps firewalls and NAT open for answers, and tells whether the way is. */
+    /** In seconds. Keeps firewalls and NAT open for responses, and shows whether the network path works. */
     private static final String KEEP_ALIVE = "25";
 
-    /** WireGuard makes new keys with each peer after two minutes, and gives the old ones up after three. */
+    /** WireGuard rekeys with each peer after two minutes and discards the old keys after three. */
     private static final Duration FRESH = Duration.ofMinutes(3);
 
     /** {@code KEY TIME}, in seconds since 1970. */
@@ -57,7 +58,7 @@ final class WireguardDevice {
     /** {@code INDEX: NAME inet ADDRESS/PREFIX ...} */
     private static final Pattern ADDRESS = Pattern.compile("\\sinet (\\S+)");
 
-    /** As the kernel says that another has the port. */
+    /** The kernel's error when another program has the port. */
     private static final String IN_USE = "Address already in use";
 
     private final String owner;
@@ -67,15 +68,15 @@ final class WireguardDevice {
     private int port;
     private long nextLook = System.nanoTime();
 
-    /** Public key to address; empty while it is not known what the kernel has. */
+    /** Peer addresses by public key; empty while the kernel's configuration is unknown. */
     private Optional<Map<String, String>> peers = Optional.empty();
 
-    /** {@code owner}: written on the device, since other daemons of this machine may have one too. */
+    /** {@code owner} is stored as the device's alias, because other daemons on this host may have one too. */
     WireguardDevice(String owner) {
         this.owner = owner;
     }
 
-    /** With what others encrypt for this node; empty when it has no WireGuard. */
+    /** Returns this node's public key, or empty if the node has no WireGuard. */
     Optional<String> publicKey(HostProgram ip) {
         if (key.isEmpty() && System.nanoTime() - nextLook >= 0) {
             wg = wg.or(() -> HostProgram.find("wg"));
@@ -84,7 +85,7 @@ final class WireguardDevice {
                 key = wg.isEmpty() || before.isPresent() ? before : Optional.of(first(ip));
             } catch (IOException cannot) {
                 nextLook = System.nanoTime() + Looks.WIREGUARD.toNanos();
-                tell("this node takes no part in encrypted networks: " + cannot.getMessage());
+                tell("this node cannot join encrypted networks: " + cannot.getMessage());
             }
         }
         return key.map(WireguardKey::open);
@@ -97,17 +98,17 @@ final class WireguardDevice {
         }
     }
 
-    /** From an earlier life of the daemon. */
+    /** Returns the key that an earlier run of the daemon left on the device. */
     private static Optional<WireguardKey> kept(HostProgram wg) throws IOException {
         var secret = wg.run("", "show", NAME, "private-key").strip();
-        // It ended before it had given the device a key.
+        // That daemon may have exited before setting a key.
         return WireguardKey.isKey(secret)
                 ? Optional.of(new WireguardKey(
                         secret, wg.run("", "show", NAME, "public-key").strip()))
                 : Optional.empty();
     }
 
-    /** If the kernel can have such a device. */
+    /** Generates the first key, after checking that the kernel supports WireGuard devices. */
     private static WireguardKey first(HostProgram ip) throws IOException {
         var probe = TunnelDevice.PREFIX + "wg" + ProcessHandle.current().pid() % 1_000_000;
         ip.doAll(List.of("link add " + probe + " type wireguard", "link del " + probe));
@@ -120,20 +121,20 @@ final class WireguardDevice {
     }
 
     /**
-     * Makes it, or what it lacks.
+     * Creates the device or repairs its configuration.
      *
-     * @param address by which the others know this node
-     * @param listen the UDP port for packets of the others
-     * @param mtu the largest packet of a tunnel; larger ones than the way takes are sent in pieces
+     * @param address the address by which other nodes know this node
+     * @param listen the UDP port for traffic from other nodes
+     * @param mtu the size of a tunnel's largest packet; packets too large for the network path are fragmented
      */
     void hold(HostProgram ip, String address, int listen, int mtu) throws IOException {
-        // A daemon that begins follows what it kept before it describes itself.
+        // A starting daemon applies its saved state before it describes itself, so the key may not be loaded yet.
         var _ = publicKey(ip);
-        var program = wg.orElseThrow(() -> new IOException("this node has no WireGuard"));
-        var own = key.orElseThrow(() -> new IOException("this node has no WireGuard"));
+        var program = wg.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
+        var own = key.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
         if (!isOurs()) {
             if (Files.exists(INTERFACES.resolve(NAME))) {
-                throw new IOException("another daemon of this machine has taken the interface " + NAME);
+                throw new IOException("another daemon on this host owns the interface " + NAME);
             }
             ip.doAll(List.of("link add " + NAME + " type wireguard", "link set " + NAME + " alias " + owner));
             peers = Optional.empty();
@@ -142,20 +143,23 @@ final class WireguardDevice {
         if (port != listen) {
             give(program, own, listen);
             port = listen;
-            // All nodes have the same one.
+            // All nodes use the same port, so the peers' endpoints change too.
             peers = Optional.empty();
         }
         var face = NetworkInterface.getByName(NAME);
         if (face == null || !face.isUp() || face.getMTU() < mtu) {
             start(ip, listen, mtu);
         }
-        // Behind NAT no other interface has it, and the kernel sends from its own addresses alone.
+        // Behind NAT no other interface has the address, and the kernel sends only from local addresses.
         var any = Underlay.having(address).isEmpty() ? address : DUMMY;
         setAddress(ip, NAME, any);
         SourceCheck.loosen(NAME);
     }
 
-    /** The only one that the interface has: what a machine takes for its own address it does not reach elsewhere. */
+    /**
+     * Makes this the interface's only address, because a host cannot reach another host at an address that it considers
+     * local.
+     */
     static void setAddress(HostProgram ip, String device, String address) throws IOException {
         var wanted = address + "/32";
         var lines = new ArrayList<String>();
@@ -173,12 +177,12 @@ final class WireguardDevice {
                 .toList();
     }
 
-    /** Whether it has that address already, from an earlier life of the daemon. */
+    /** Whether the device already has the address from an earlier run of the daemon. */
     boolean has(HostProgram ip, String address) throws IOException {
         return isOurs() && addresses(ip, NAME).contains(address + "/32");
     }
 
-    /** While it is down the kernel accepts any port, and opens it only now. */
+    /** While the device is down the kernel accepts any port; it binds the port only now. */
     private static void start(HostProgram ip, int listen, int mtu) throws IOException {
         try {
             ip.doAll(List.of("link set " + NAME + " mtu " + mtu + " up"));
@@ -189,22 +193,21 @@ final class WireguardDevice {
 
     private static IOException taken(int listen) {
         return new IOException(
-                "UDP port " + listen + " cannot be had for encrypted networks: does another program of this"
-                        + " machine use it? \"stackctl swarm update --wireguard-port\" chooses another one for all nodes");
+                "cannot bind UDP port " + listen + " for encrypted networks; another program on this host may be using it. Choose another port " + "for all nodes with \"stackctl swarm update --wireguard-port\"");
     }
 
     private static void give(HostProgram wg, WireguardKey key, int listen) throws IOException {
         try {
             var _ = wg.run(key.secret(), "set", NAME, "listen-port", Integer.toString(listen), "private-key", INPUT);
         } catch (HostProgram.Refusal refused) {
-            // Its words may hold what it read.
+            // Discard the error message, which may contain the private key.
             throw taken(listen);
         }
     }
 
-    /** The other nodes with which this one shares encrypted networks: public key to address. */
+    /** Sets the peers: the nodes that share an encrypted network with this node, as addresses by public key. */
     void reach(Map<String, String> wanted) throws IOException {
-        var program = wg.orElseThrow(() -> new IOException("this node has no WireGuard"));
+        var program = wg.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
         if (peers.equals(Optional.of(wanted))) {
             return;
         }
@@ -236,14 +239,17 @@ final class WireguardDevice {
         peers = Optional.of(Map.copyOf(wanted));
     }
 
-    /** An earlier life of the daemon may have told of them; their addresses are told again. */
+    /**
+     * Returns the peers that an earlier run of the daemon may have added, without addresses so that those are set
+     * again.
+     */
     private static Map<String, String> found(HostProgram wg) throws IOException {
         var found = new TreeMap<String, String>();
         wg.run("", "show", NAME, "peers").lines().forEach(other -> found.put(other.strip(), ""));
         return found;
     }
 
-    /** Whether that node answers; empty when this one has nothing to say to it. */
+    /** Whether the node responds; empty if it is not a peer of this node. */
     Optional<Boolean> answers(String other, Instant now) throws IOException {
         if (wg.isEmpty() || !peers.orElse(Map.of()).containsKey(other)) {
             return Optional.empty();
@@ -258,7 +264,7 @@ final class WireguardDevice {
                 .findFirst();
     }
 
-    /** Whether it is as it was made. What is not is made anew when it is held the next time. */
+    /** Whether the device is still configured correctly. If not, the next {@link #hold} repairs it. */
     boolean isWhole() throws IOException {
         var face = NetworkInterface.getByName(NAME);
         boolean whole = isOurs()
@@ -272,7 +278,7 @@ final class WireguardDevice {
         return whole;
     }
 
-    /** Nobody has anything to say by it: the port is closed again. The key stays. */
+    /** Removes the device when no network needs it, which closes the port. The key is kept. */
     void remove(Optional<HostProgram> ip) throws IOException {
         if (ip.isPresent() && isOurs()) {
             ip.get().doAll(List.of("link del " + NAME));
@@ -280,7 +286,7 @@ final class WireguardDevice {
         peers = Optional.empty();
     }
 
-    /** What the device must take so that a tunnel of that size has room in it, and at least all that fits the way. */
+    /** Returns an MTU that fits a tunnel of the given size, and is at least as large as the network path allows. */
     static int mtu(int underlay, int tunnel) {
         return Math.max(underlay - Vxlan.WIREGUARD_OVERHEAD, tunnel + Vxlan.OVERHEAD);
     }

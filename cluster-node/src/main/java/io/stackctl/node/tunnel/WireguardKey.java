@@ -8,8 +8,8 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 
 /**
- * With what others encrypt for this node, and it opens. The private half is in memory and in the kernel, and nowhere else: no record,
- * whose text would show it.
+ * This node's WireGuard key pair. The private key exists only in memory and in the kernel. This is not a record, whose
+ * {@code toString} would reveal the key.
  */
 final class WireguardKey {
     private static final int BYTES = 32;
@@ -20,7 +20,7 @@ final class WireguardKey {
     private final String secret;
     private final String open;
 
-    /** As {@code wg} writes them. */
+    /** Both keys are in the format that {@code wg} prints. */
     WireguardKey(String secret, String open) {
         this.secret = secret;
         this.open = open;
@@ -31,7 +31,7 @@ final class WireguardKey {
             var pair = KeyPairGenerator.getInstance("X25519").generateKeyPair();
             var scalar = ((XECPrivateKey) pair.getPrivate()).getScalar().orElseThrow();
             var number = ((XECPublicKey) pair.getPublic()).getU().toByteArray();
-            // The number begins with its highest byte, and the key with its lowest.
+            // The number is big-endian, and the key is little-endian.
             var point = new byte[BYTES];
             for (int at = 0; at < Math.min(BYTES, number.length); at++) {
                 point[at] = number[number.length - 1 - at];
@@ -40,21 +40,21 @@ final class WireguardKey {
                     Base64.getEncoder().encodeToString(scalar),
                     Base64.getEncoder().encodeToString(point));
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has X25519", impossible);
+            throw new IllegalStateException("this Java runtime does not support X25519", impossible);
         }
     }
 
-    /** Whether a program may be told it as a key. */
+    /** Whether the text is a well-formed key that is safe to pass to a program. */
     static boolean isKey(String text) {
         return TEXT.matcher(text).matches();
     }
 
-    /** For the kernel alone. */
+    /** The private key, to be passed only to the kernel. */
     String secret() {
         return secret;
     }
 
-    /** For everybody. */
+    /** The public key. */
     String open() {
         return open;
     }

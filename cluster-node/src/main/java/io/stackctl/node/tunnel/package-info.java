@@ -1,6 +1,6 @@
 /**
- * Networks over several nodes: on each node a VXLAN device joins the bridge of a network to those of the other nodes. The
- * devices learn and flood nothing: where each address is, the managers say, and all nodes follow the same revision.
+ * Overlay networks. On each node, a VXLAN device connects a network's bridge to its bridges on other nodes. The devices
+ * neither learn nor flood: the managers publish the location of every address, and all nodes apply the same revision.
  */
 @NullMarked
 package io.stackctl.node.tunnel;

@@ -23,20 +23,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /*
- * Replies come in on the event loop itself: raft's callbacks only hand them to threads of its own. Deadlines are looked at
- * now and then. A timer for each request would wake a thread for each write.
+ * Replies are handled on the event loop, because Raft's callbacks only pass them to its own threads. Deadlines are
+ * polled, because a timer per request would wake a thread for every write.
  */
 /**
- * Entries on their way to one peer, in order. A stream ends once: when the peer or the network ends it, or when one
- * request is not answered in time, since what stands behind it would not be either. All that is open then fails.
+ * An ordered stream of log entries to one peer. It ends when the peer or the network closes it, or when a request times
+ * out, because later requests would time out too. All pending requests then fail.
  */
 final class AppendStream {
     private static final Duration DEADLINE_LOOK = Duration.ofMillis(100);
 
-    /** Hears the reply, or why there is none. Must not block. */
+    /** Receives the reply or the failure. Must not block. */
     interface Waiter extends BiConsumer<Message, Throwable> {}
 
-    /** {@code sentAt}: in nanoseconds of the JVM. */
+    /** {@code sentAt} is a {@link System#nanoTime} value. */
     private record Pending(Waiter waiter, int bytes, long sentAt, Duration limit) {
         boolean late(long now) {
             return now - sentAt >= limit.toNanos();
@@ -65,7 +65,7 @@ final class AppendStream {
         return stream;
     }
 
-    /** False for a stream that has ended: the request was not sent, and the waiter hears nothing. */
+    /** Returns false if the stream has ended. The request is then not sent, and the waiter is not called. */
     synchronized boolean send(RaftRequest.Builder request, Waiter waiter, Duration limit) {
         if (ended) {
             return false;
@@ -81,12 +81,12 @@ final class AppendStream {
                 pace.settled(bytes);
                 throw unsent;
             }
-            // The stream has ended over it, and the waiter has heard so.
+            // The failure ended the stream, and the waiter has already been notified.
         }
         return true;
     }
 
-    /** How long the bytes may be on their way; all that is before them on the stream has to arrive, too. */
+    /** Returns the transfer time allowed for these bytes, including everything ahead of them on the stream. */
     private Duration transfer(int bytes) {
         long before = pending.values().stream().mapToLong(Pending::bytes).sum();
         return Duration.ofMillis((before + bytes) * 1000 / RaftLimits.SLOWEST_LINK);
@@ -103,8 +103,8 @@ final class AppendStream {
     private void look() {
         firstLate()
                 .ifPresent(late -> end(
-                        "no answer in time",
-                        new InvokeTimeoutException("no answer within " + late.limit.toMillis() + " ms")));
+                        "request timed out",
+                        new InvokeTimeoutException("no response within " + late.limit.toMillis() + " ms")));
     }
 
     private synchronized Optional<Pending> firstLate() {

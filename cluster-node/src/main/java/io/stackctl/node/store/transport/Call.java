@@ -9,7 +9,7 @@ import io.stackctl.wire.proto.RaftCall;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The calls between raft peers, and jraft's messages in them. What jraft has besides is not served. */
+/** The calls between Raft peers and their jraft message types. jraft's other calls are not served. */
 enum Call {
     PING(RaftCall.RAFT_CALL_PING, RpcRequests.PingRequest.class, RpcRequests.ErrorResponse.getDefaultInstance()),
     APPEND_ENTRIES(
@@ -47,7 +47,7 @@ enum Call {
         this.reply = reply;
     }
 
-    /** Empty for a kind that a newer manager may have. */
+    /** Returns empty for an unknown call, which a newer manager may send. */
     static Optional<Call> of(RaftCall number) {
         return Arrays.stream(values()).filter(call -> call.number == number).findFirst();
     }
@@ -56,16 +56,16 @@ enum Call {
         return Arrays.stream(values())
                 .filter(call -> call.request.isInstance(request))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("raft sends a " + request.getClass()));
+                .orElseThrow(() -> new IllegalArgumentException("unsupported Raft request: " + request.getClass()));
     }
 
-    /** Entries travel in order; so do the probes that ask where a peer's log ends. */
+    /** Whether the request must be sent in order: entries, and the probes for the end of a peer's log. */
     static boolean ordered(Object request) {
         return request instanceof RpcRequests.AppendEntriesRequest append
                 && (append.getEntriesCount() > 0 || append.hasData());
     }
 
-    /** Whether a leader may lose its lead, or a client its patience, when it waits behind entries and snapshots. */
+    /** Whether queuing the request behind entries and snapshots could cost leadership or time out a client. */
     static boolean urgent(Object request) {
         return switch (of(request)) {
             case APPEND_ENTRIES -> !ordered(request);
@@ -74,7 +74,7 @@ enum Call {
         };
     }
 
-    /** Whether it is the call of a leader, or of one that wants to be. */
+    /** Whether the call comes from a leader or a candidate. */
     boolean leads() {
         return switch (this) {
             case APPEND_ENTRIES, REQUEST_VOTE, INSTALL_SNAPSHOT, TIMEOUT_NOW -> true;
@@ -82,7 +82,7 @@ enum Call {
         };
     }
 
-    /** The term in which the caller leads, as its message says. */
+    /** Returns the term in which the caller claims to be the leader. */
     long leadsIn(ByteString body) throws InvalidProtocolBufferException {
         return switch (this) {
             case APPEND_ENTRIES ->
@@ -97,16 +97,16 @@ enum Call {
         return number;
     }
 
-    /** The reply without anything in it, which errors are put into. */
+    /** Returns the empty reply in which errors are sent. */
     Message emptyReply() {
         return reply;
     }
 
-    /** What a peer answered. An error comes in a reply that lacks all the rest, also what a reply must have. */
+    /** Parses a peer's reply. An error reply lacks all other fields, even required ones. */
     Message parseReply(ByteString body) throws InvalidProtocolBufferException {
         var message = reply.getParserForType().parsePartialFrom(body);
         if (!message.isInitialized() && !failed(message)) {
-            throw new InvalidProtocolBufferException("a reply to " + this + " lacks what it must have");
+            throw new InvalidProtocolBufferException("a reply to " + this + " is missing required fields");
         }
         return message;
     }

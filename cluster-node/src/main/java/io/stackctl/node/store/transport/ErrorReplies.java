@@ -6,9 +6,9 @@ import com.google.protobuf.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Errors as the caller can read them: inside the kind of reply that it waits for. jraft's own factory gives a message of
- * another kind, which only a transport that sends the name of the kind along can carry; here the code and the words would
- * arrive as a term and as garbage, and in the place of a piece of a snapshot as that piece.
+ * Wraps errors in the reply type that the caller expects. jraft's own factory returns a different message type, which
+ * works only with a transport that sends the type name. Here the code and message would be misread as a term and
+ * garbage, or as a snapshot chunk.
  */
 final class ErrorReplies implements RpcResponseFactory {
     @Override
@@ -22,7 +22,7 @@ final class ErrorReplies implements RpcResponseFactory {
             return error;
         }
         var place = kind.getDescriptorForType().findFieldByNumber(ERROR_RESPONSE_NUM);
-        // Partial: what such a reply must have besides is not known.
+        // Partial, because the reply's other required fields are unknown.
         return kind.newBuilderForType().setField(place, error).buildPartial();
     }
 }

@@ -3,17 +3,20 @@ package io.stackctl.node.store.transport;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Optional;
 
-/** Which leaders a peer listens to; raft itself would follow any that has a newer term. */
+/** Decides which leaders a peer accepts. Raft itself would follow any leader with a newer term. */
 public interface Leaders {
-    /** What a caller says of itself. */
+    /** A caller's claim to leadership. */
     interface Claim {
-        /** It only wants to lead. */
+        /** The caller is only a candidate. */
         long NONE = 0;
 
-        /** The term in which it leads, or {@link #NONE}. */
+        /** Returns the term in which the caller is the leader, or {@link #NONE}. */
         long term() throws InvalidProtocolBufferException;
     }
 
-    /** Why the call of a leader, or of one that wants to be, is refused: what is to be said of this peer. Empty to let it in. */
+    /**
+     * Returns why a call from a leader or candidate is refused, phrased to follow this peer's name; empty to accept the
+     * call.
+     */
     Optional<String> refusal(String from, Claim claim) throws InvalidProtocolBufferException;
 }

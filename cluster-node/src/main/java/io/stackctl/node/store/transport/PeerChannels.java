@@ -4,28 +4,34 @@ import io.grpc.ManagedChannel;
 import io.stackctl.cluster.NodeId;
 import java.util.Optional;
 
-/** The ways to the other managers. Whoever gives them out owns them: it knows the addresses, and closes them. */
+/** The channels to the other managers. The implementation owns them: it knows the addresses and closes the channels. */
 public interface PeerChannels {
-    /** For the only manager of a cluster. */
+    /** For a cluster with a single manager. */
     PeerChannels NONE = _ -> Optional.empty();
 
-    /** Where the others reach this manager, HOST:PORT, without a host as they see it; empty for one that nobody has to reach. */
+    /**
+     * Returns this manager's HOST:PORT, with no host if the others should use the address that they see; empty if it
+     * need not be reachable.
+     */
     default String ownAddress() {
         return "";
     }
 
-    /** A manager called, and said where it is reached. */
+    /** Records the address that a calling manager reported for itself. */
     default void heardFrom(NodeId node, String address) {}
 
-    /** Where a manager is reached, HOST:PORT, as far as this one knows. */
+    /** Returns a manager's HOST:PORT, if known. */
     default Optional<String> address(NodeId node) {
         return Optional.empty();
     }
 
-    /** The channel to a manager, the same each time until its address changes; empty while no address is known. */
+    /**
+     * Returns the channel to a manager, which stays the same until its address changes; empty while no address is
+     * known.
+     */
     Optional<ManagedChannel> to(NodeId node);
 
-    /** Another one to the same manager, for short calls that must not wait behind the megabytes on the first. */
+    /** Returns a second channel to the same manager, for short calls that must not queue behind bulk data. */
     default Optional<ManagedChannel> urgentlyTo(NodeId node) {
         return to(node);
     }

@@ -29,10 +29,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /*
- * jraft asks for connections under its node's lock, and pings a peer synchronously when it is told that there is none.
- * So a channel that still connects counts as connected: what is sent on it fails at its own deadline, without the lock.
+ * jraft checks connections while holding its node's lock, and pings a peer synchronously if there is no connection. So
+ * a channel that is still connecting counts as connected: a call on it fails at its own deadline, outside the lock.
  */
-/** The calls of one raft node to its peers. */
+/** Sends one Raft node's calls to its peers. */
 final class PeerClient implements RpcClient {
     private final String self;
     private final PeerChannels channels;
@@ -79,13 +79,13 @@ final class PeerClient implements RpcClient {
         watch(peer, channel.get());
         var state = channel.get().getState(createIfAbsent);
         if (state == ConnectivityState.TRANSIENT_FAILURE) {
-            // gRPC would wait for up to two minutes before it tries again; a peer that is back is wanted at once.
+            // gRPC would back off for up to two minutes, but a peer that returns is needed immediately.
             channel.get().resetConnectBackoff();
         }
         return state != ConnectivityState.TRANSIENT_FAILURE && state != ConnectivityState.SHUTDOWN;
     }
 
-    /** The channel is not ours; what is under way on it to this peer ends. */
+    /** Ends the pending requests to this peer. The channel stays open because this class does not own it. */
     @Override
     public void closeConnection(Endpoint peer) {
         Optional.ofNullable(streams.remove(peer)).ifPresent(AppendStream::close);
@@ -136,14 +136,14 @@ final class PeerClient implements RpcClient {
 
     private void send(Endpoint peer, Object request, AppendStream.Waiter waiter, Duration limit)
             throws RemotingException {
-        // raft may ask for votes while it answers a call: gRPC would cancel what was begun in it with its end.
+        // Raft may request votes while handling a call, and gRPC would cancel those requests when that call ends.
         var outer = Context.ROOT.attach();
         try {
             sendOutsideOfAnyCall(peer, request, waiter, limit);
         } catch (RuntimeException | Error unsent) {
-            // Such as no memory for it now. raft tries again; from anything else it would not come back, and keep its
-            // lock.
-            throw new RemotingException("nothing can be sent to the manager " + peer.getIp() + ": " + unsent, unsent);
+            // For example, out of memory. Raft retries after this exception; any other would leave it stuck holding
+            // its lock.
+            throw new RemotingException("cannot send to manager " + peer.getIp() + ": " + unsent, unsent);
         } finally {
             Context.ROOT.detach(outer);
         }
@@ -152,8 +152,8 @@ final class PeerClient implements RpcClient {
     private void sendOutsideOfAnyCall(Endpoint peer, Object request, AppendStream.Waiter waiter, Duration limit)
             throws RemotingException {
         var channel = (Call.urgent(request) ? urgentChannel(peer) : channel(peer))
-                .orElseThrow(() -> new RemotingException("no way to the manager " + peer.getIp()));
-        // The bytes are ours from here on: jraft reuses the buffers of a request that has failed.
+                .orElseThrow(() -> new RemotingException("no connection to manager " + peer.getIp()));
+        // Copy the bytes, because jraft reuses the buffers of a failed request.
         var envelope = RaftRequest.newBuilder()
                 .setCall(Call.of(request).number())
                 .setFrom(self)
@@ -177,7 +177,7 @@ final class PeerClient implements RpcClient {
         var stream = streams.compute(
                 peer, (_, now) -> now == null || now.ended() ? AppendStream.open(channel, deadlines, pace) : now);
         if (closed || !stream.send(envelope, waiter, limit)) {
-            throw new RemotingException("the stream to the manager " + peer.getIp() + " has ended");
+            throw new RemotingException("the stream to manager " + peer.getIp() + " has ended");
         }
     }
 
@@ -189,7 +189,7 @@ final class PeerClient implements RpcClient {
         return closed ? Optional.empty() : PeerNames.node(peer.getIp()).flatMap(channels::urgentlyTo);
     }
 
-    /** A peer that can be reached again gets its entries at once, not at jraft's next look at dead peers. */
+    /** Resumes replication as soon as a peer is reachable again, instead of at jraft's next check of dead peers. */
     private void watch(Endpoint peer, ManagedChannel channel) {
         if (watched.add(channel)) {
             watch(peer, channel, channel.getState(false));

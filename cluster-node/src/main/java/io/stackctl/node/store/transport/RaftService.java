@@ -19,23 +19,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of other managers to the raft node of this one. They are given to the node on the thread that they come in
- * on: entries of one stream in their order. Whether the caller is a manager is checked before, by its certificate.
+ * Serves other managers' calls to this manager's Raft node. Calls are dispatched on the thread that receives them, so
+ * the entries of one stream stay in order. The caller's certificate has already been checked to be a manager's.
  */
 public final class RaftService extends RaftGrpc.RaftImplBase {
     private final String self;
     private final Supplier<Optional<Served>> served;
 
     /**
-     * What takes the calls while it runs.
+     * The components that handle calls while the store is running.
      *
-     * @param leaders whom it listens to
+     * @param leaders decides which leaders to accept
      */
     public record Served(RaftServerService node, PeerChannels channels, SnapshotTransit transit, Leaders leaders) {}
 
     /**
-     * @param self the name of this peer, without the port
-     * @param served empty before the start and after the end: callers are told to try again
+     * @param self this peer's name, without the port
+     * @param served empty before startup and after shutdown, when callers are told to retry
      */
     public RaftService(String self, Supplier<Optional<Served>> served) {
         this.self = self;
@@ -62,7 +62,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         }
     }
 
-    /** One stream of entries. Replies come from several threads, as the disk gets to them. */
+    /** One stream of entries. Replies come from several threads as the disk writes complete. */
     private final class Entries implements StreamObserver<RaftRequest> {
         private final StreamObserver<RaftReply> replies;
         private boolean over;
@@ -117,7 +117,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         }
         var raft = served.get();
         if (!request.getTo().equals(self) || raft.isEmpty()) {
-            var words = "this is " + self + ", not " + request.getTo() + ", or it is not ready";
+            var words = "this manager (" + self + ") is not " + request.getTo() + ", or is not ready";
             replies.accept(error(call.get().emptyReply(), RaftError.ENOENT, words));
             return;
         }
@@ -193,7 +193,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
 
     private static Throwable garbled(InvalidProtocolBufferException cause) {
         return Status.INVALID_ARGUMENT
-                .withDescription("the message cannot be read: " + cause.getMessage())
+                .withDescription("cannot parse the message: " + cause.getMessage())
                 .asException();
     }
 }

@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.SPI;
 import org.jspecify.annotations.Nullable;
 
-/** Gives jraft its clients, in place of the network library that it would bring. jraft finds it as a service. */
+/** Provides jraft's RPC clients in place of its default network library. jraft loads it as a service. */
 @SPI(priority = 10)
 public final class RaftTransport implements RaftRpcFactory {
     /** Protobuf messages name their own types. */
@@ -26,12 +26,12 @@ public final class RaftTransport implements RaftRpcFactory {
         if (helper instanceof ClientOf of) {
             return of.client();
         }
-        throw new IllegalStateException("only a raft node has clients");
+        throw new IllegalStateException("RPC clients are available only to a Raft node");
     }
 
     @Override
     public RpcServer createRpcServer(Endpoint endpoint, @Nullable ConfigHelper<RpcServer> helper) {
-        throw new IllegalStateException("raft's calls come in through the daemon's own server");
+        throw new IllegalStateException("Raft calls are served by the daemon's own server");
     }
 
     @Override
@@ -39,7 +39,7 @@ public final class RaftTransport implements RaftRpcFactory {
         if (options instanceof TransportOptions ours) {
             return new ClientOf(ours);
         }
-        throw new IllegalStateException("options of a raft node of ours are " + TransportOptions.class);
+        throw new IllegalStateException("Raft node options must be an instance of " + TransportOptions.class);
     }
 
     private record ClientOf(TransportOptions options) implements ConfigHelper<RpcClient> {

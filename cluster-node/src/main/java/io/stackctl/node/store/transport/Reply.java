@@ -6,14 +6,14 @@ import com.google.protobuf.Message;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The way back to a caller. {@code from} is the caller's name, for jraft's log lines. */
+/** Sends a reply to a caller. {@code from} is the caller's name, for jraft's log messages. */
 record Reply(Consumer<Message> replies, String from) implements RpcContext {
     @Override
     public void sendResponse(Object reply) {
         replies.accept((Message) reply);
     }
 
-    /** jraft keeps the order of its requests by connection; ours is the order of the stream. */
+    /** jraft orders its requests by connection, but here the stream provides the order. */
     @Override
     public @Nullable Connection getConnection() {
         return null;

@@ -8,15 +8,15 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 
 /**
- * Reads a piece of a snapshot that another manager asks for, part by part. jraft's own reader copies all that it has for
- * each further kibibyte, so that a piece of a mebibyte would cost half a gibibyte of copying.
+ * Reads a snapshot chunk for another manager in small parts. jraft's reader copies its whole buffer for every
+ * additional KiB, so reading a 1 MiB chunk at once would copy 512 MiB.
  */
 final class SnapshotPieces {
     private static final int PART_BYTES = 32 << 10;
 
     private SnapshotPieces() {}
 
-    /** The piece, or jraft's error. */
+    /** Returns the chunk, or jraft's error. */
     static Message read(GetFileRequest request, RpcRequestClosure done) {
         var piece = ByteString.EMPTY;
         while (true) {

@@ -4,13 +4,13 @@ import com.google.protobuf.ByteString;
 import java.util.Optional;
 
 /**
- * What happens to the files of a snapshot between two managers. Each keeps its own key, so the sender opens what only it
- * can open, and the receiver seals it again before it is written; in between is the encrypted connection.
+ * Re-encrypts snapshot files as they move between managers. Each manager has its own key, so the sender decrypts what
+ * only it can decrypt, and the receiver encrypts that again before writing it. In between, the connection is encrypted.
  */
 public interface SnapshotTransit {
-    /** A piece of a file that this manager gives away; empty when it cannot be read here. */
+    /** Transforms an outgoing chunk of a file. Returns empty if it cannot be read here. */
     Optional<ByteString> leaving(String file, long offset, ByteString piece);
 
-    /** A piece of a file that another manager gave; empty when it is none. */
+    /** Transforms an incoming chunk of a file. Returns empty if it is invalid. */
     Optional<ByteString> arriving(String file, long offset, ByteString piece);
 }

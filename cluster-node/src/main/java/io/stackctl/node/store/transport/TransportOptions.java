@@ -3,14 +3,17 @@ package io.stackctl.node.store.transport;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import io.stackctl.node.limits.SnapshotLimits;
 
-/** The options of a raft node, and its own way to its peers: jraft gives them to the client that it makes for the node. */
+/**
+ * A Raft node's options together with its channels to its peers. jraft passes them to the client that it creates for
+ * the node.
+ */
 public final class TransportOptions extends NodeOptions {
     private final String self;
     private final PeerChannels channels;
     private final SnapshotTransit transit;
     private final Pace pace = new Pace();
 
-    /** @param self the name of this peer, without the port */
+    /** @param self this peer's name, without the port */
     public TransportOptions(String self, PeerChannels channels, SnapshotTransit transit) {
         this.self = self;
         this.channels = channels;

@@ -17,7 +17,7 @@ import io.stackctl.wire.proto.RaftRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** One call to a peer that needs no order, with a deadline. */
+/** One unordered call to a peer, with a deadline. */
 final class UnaryCall {
     private final Object request;
     private final SnapshotTransit transit;
@@ -29,10 +29,10 @@ final class UnaryCall {
 
     void start(Channel channel, RaftRequest envelope, AppendStream.Waiter waiter, Duration limit) {
         boolean piece = Call.of(request) == Call.GET_FILE;
-        // raft gives a piece of a snapshot 10 s, and begins the snapshot anew after the third try.
+        // jraft allows 10 s per snapshot chunk, and restarts the snapshot after the third attempt.
         var deadline = piece ? SnapshotLimits.PIECE : limit;
         var options = CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
-        // Raft only hands replies on to threads of its own; a piece of a snapshot is decrypted before.
+        // Raft only passes replies to its own threads, but a snapshot chunk is decrypted first.
         var call = channel.newCall(RaftGrpc.getCallMethod(), piece ? options : options.withExecutor(Runnable::run));
         ClientCalls.asyncUnaryCall(call, envelope, new StreamObserver<>() {
             @Override
@@ -61,7 +61,7 @@ final class UnaryCall {
                 && message instanceof RpcRequests.GetFileResponse file
                 && !file.hasErrorResponse()) {
             var piece = transit.arriving(asked.getFilename(), asked.getOffset(), file.getData())
-                    .orElseThrow(() -> new InvalidProtocolBufferException("it is no part of a snapshot"));
+                    .orElseThrow(() -> new InvalidProtocolBufferException("invalid snapshot chunk"));
             return file.toBuilder().setData(piece).build();
         }
         return message;

@@ -1,6 +1,6 @@
 /**
- * How raft's messages travel between managers. jraft finds {@link io.stackctl.node.store.transport.RaftTransport} as a
- * service; calls come in and go out through the daemon's own server and channels, never through sockets of jraft's.
+ * The transport for Raft messages between managers. jraft loads {@link io.stackctl.node.store.transport.RaftTransport}
+ * as a service. All calls use the daemon's own server and channels; jraft opens no sockets.
  */
 @NullMarked
 package io.stackctl.node.store.transport;
