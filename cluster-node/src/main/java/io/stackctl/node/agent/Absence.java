@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /*
- * What counts is whether managers called the node down meanwhile, for they do not wait for such a one: after so many
- * heartbeats without a word of it. They may have talked on for as long as it takes them to end its session, so the node
- * begins to count that much later. To call a short absence a long one only lets tasks wait for others to end.
+ * Managers do not wait for a node that they have marked down after a number of missed heartbeats. They may keep sending
+ * until they close its session, so the node starts counting that much later and uses a lower threshold. Overestimating
+ * an outage is safe: tasks only wait for other tasks to stop.
  */
-/** How long the node heard nothing of managers before each session. */
+/** Tracks how long the node was disconnected from the managers before each session. */
 public final class Absence {
     private static final int HEARTBEATS = Limits.HEARTBEATS_OF_DOWN_TIME - Limits.HEARTBEATS_MISSED;
 
@@ -18,17 +18,17 @@ public final class Absence {
     private Optional<Duration> heard = Optional.empty();
     private boolean mattered;
 
-    /** {@code clock}: one that goes on while the machine sleeps. */
+    /** {@code clock} must keep running while the host is suspended. */
     Absence(Supplier<Duration> clock) {
         this.clock = clock;
     }
 
-    /** A manager says something. */
+    /** Records a message from a manager. */
     synchronized void heard() {
         heard = Optional.of(clock.get());
     }
 
-    /** A session begins, with that heartbeat. */
+    /** Records the start of a session with the given heartbeat interval. */
     public synchronized void over(Duration heartbeat) {
         var least = heartbeat.multipliedBy(HEARTBEATS);
         mattered |=
@@ -36,7 +36,7 @@ public final class Absence {
         heard();
     }
 
-    /** Whether managers may have called the node down since this was asked last. */
+    /** Returns whether the managers may have marked the node down since the last call. */
     public synchronized boolean mattered() {
         boolean answer = mattered;
         mattered = false;

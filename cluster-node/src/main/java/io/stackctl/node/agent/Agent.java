@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's side of its session with the managers: says what the node is and what became of its tasks, hears what the
- * node shall do. Without a manager the node goes on as it was last told; sessions are opened anew for ever.
+ * Maintains the node's session with the managers: sends the node description and task statuses, and receives the
+ * desired node state. Without a manager, the node keeps its last desired state and reconnects indefinitely.
  */
 public final class Agent implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
@@ -47,7 +47,7 @@ public final class Agent implements AutoCloseable {
     private final Thread sessions;
     private final Thread descriptions;
     private volatile Optional<AgentSession> current = Optional.empty();
-    /** The newest revision that was kept on disk, before this life of the daemon. */
+    /** The latest revision found on disk when the daemon started. */
     private volatile Revision known = Revision.ZERO;
 
     private volatile Revision followed = Revision.ZERO;
@@ -56,15 +56,16 @@ public final class Agent implements AutoCloseable {
     private volatile Runnable onRemoved = () -> {};
 
     /**
-     * Who this node is.
+     * The identity of this node.
      *
-     * @param incarnation counts the disks that it had
+     * @param incarnation incremented each time the node starts over with new data
      * @param formats the highest log format that the daemon reads
-     * @param address where others reach the node, HOST:PORT; without a host as the manager sees it, empty to leave it
+     * @param address the advertise address, HOST:PORT; without a host, the manager uses the connection's source
+     *     address; empty leaves it unchanged
      */
     public record Settings(Owner owner, int incarnation, int formats, String address) {}
 
-    /** Of a node whose containers reach only each other. */
+    /** Creates an agent for a node without an overlay data path. */
     public Agent(
             Settings settings,
             ManagerLink link,
@@ -77,9 +78,9 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * {@code worker} and {@code reporter} belong together; the agent closes nothing that it is given.
+     * {@code worker} must report to {@code reporter}. The agent does not close its arguments.
      *
-     * @param path how containers here reach those of other nodes
+     * @param path how local containers reach containers on other nodes
      */
     public Agent(
             Settings settings,
@@ -107,9 +108,9 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Serves what was kept on disk, then looks for a manager.
+     * Resumes the state saved on disk, then connects to a manager.
      *
-     * @throws IOException what was kept cannot be read
+     * @throws IOException if the saved state cannot be read
      */
     public void start() throws IOException {
         var kept = disk.read(settings.owner().node());
@@ -126,27 +127,27 @@ public final class Agent implements AutoCloseable {
         sessions.start();
     }
 
-    /** Calls back when managers say that this node does not belong to the cluster any more. */
+    /** Sets the callback to run when a manager reports that this node was removed from the cluster. */
     public void onRemoved(Runnable callback) {
         onRemoved = callback;
     }
 
-    /** The revision that the node's names and ports follow. */
+    /** The revision last applied to the node's DNS and load balancing. */
     public Revision followedRevision() {
         return followed;
     }
 
-    /** Whether it has a session with a manager. */
+    /** Whether the agent has a session with a manager. */
     public boolean connected() {
         return current.isPresent();
     }
 
-    /** How long it took to bring names and ports to each new revision. */
+    /** The time taken to apply each new revision to DNS and load balancing. */
     public Durations.Counted followTimes() {
         return follower.times();
     }
 
-    /** The node's certificate leads to the root of that digest, and the node believes it. */
+    /** Reports that the node trusts the root certificate with this digest and has a certificate that chains to it. */
     public void certified(String root) {
         current.ifPresent(session -> session.certified(root));
     }
@@ -172,7 +173,7 @@ public final class Agent implements AutoCloseable {
                 redescribe.await(AgentLimits.DESCRIBE_EVERY);
             }
         } catch (InterruptedException _) {
-            // The daemon stops.
+            // The daemon is stopping.
         }
     }
 
@@ -185,16 +186,16 @@ public final class Agent implements AutoCloseable {
                     return;
                 }
                 if (pauses.tries() == 0) {
-                    LOG.warn("no session with a manager: {}; the node goes on as it was told", trouble);
+                    LOG.warn("no session with a manager: {}; the node keeps its last desired state", trouble);
                 }
                 TimeUnit.NANOSECONDS.sleep(jittered(pauses.next()).toNanos());
             }
         } catch (InterruptedException _) {
-            // The daemon stops.
+            // The daemon is stopping.
         }
     }
 
-    /** Holds one session until it ends; what ended it. */
+    /** Runs one session until it ends, and returns the reason. */
     private String session(Pauses pauses) throws InterruptedException {
         try (var open = link.open()) {
             var session = new AgentSession(
@@ -205,13 +206,13 @@ public final class Agent implements AutoCloseable {
                     description(),
                     followed.compareTo(known) > 0 ? followed : known);
             current = Optional.of(session);
-            // What changed between the greeting and now is told as well.
+            // Also send anything that changed since the Hello message.
             session.followed(followed);
             session.described(description());
             session.run(pauses::reset);
-            return "the manager ended it";
+            return "the manager closed the session";
         } catch (LinkBroken broken) {
-            // Of a manager of an earlier time it would be no news: the node may have come back since.
+            // Ignore a removal reported by an outdated manager: the node may have rejoined since.
             if (broken.removal().filter(follower::mayFollow).isPresent()) {
                 onRemoved.run();
             }
@@ -226,18 +227,18 @@ public final class Agent implements AutoCloseable {
         return description.orElseGet(describer::describe);
     }
 
-    /** Nodes that lost the same manager do not come back all at once. */
+    /** Adds jitter so that nodes that lost the same manager do not all reconnect at once. */
     private static Duration jittered(Duration pause) {
         return Duration.ofNanos(ThreadLocalRandom.current().nextLong(pause.toNanos() / 2, pause.toNanos() + 1));
     }
 
-    /** Says goodbye: the daemon stops on purpose, its containers live on, and it will be back. */
+    /** Tells the manager that the daemon is stopping temporarily and that its containers keep running. */
     @Override
     public void close() {
         end(Limits.GOODBYE_GRACE);
     }
 
-    /** Says goodbye for good: the node leaves the cluster. */
+    /** Tells the manager that the node is leaving the cluster. */
     public void leave() {
         end(Duration.ZERO);
     }

@@ -43,11 +43,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * What is to be said is kept as "the latest of each kind", never as a queue: statuses in the reporter, one revision, one
- * description. The speaking thread says whatever is new, and a heartbeat when nothing is.
+ * Outgoing data is never queued. Only the latest value of each kind is kept: the statuses in the reporter, one revision
+ * and one description. The sender thread sends whatever changed, or a heartbeat if nothing did.
  */
 
-/** One session: the caller's thread hears, another one speaks. */
+/** One session with a manager. The calling thread receives and a second thread sends. */
 final class AgentSession {
     private static final Logger LOG = LoggerFactory.getLogger(AgentSession.class);
 
@@ -68,16 +68,16 @@ final class AgentSession {
     private Revision told = Revision.ZERO;
     private Optional<Node.Description> described = Optional.empty();
     private long sequence;
-    /** The batch of reports that was sent last, and when; of the speaking thread alone. */
+    /** The sequence number and send time of the last report batch. Used only by the sender thread. */
     private long reported;
 
     private long reportedAt;
     private Instant greetedAt = Instant.EPOCH;
     private volatile Duration heartbeat = Limits.HEARTBEAT;
 
-    /** What this session says may have fields of log formats up to this one: the manager refuses those of later ones. */
+    /** The highest log format whose fields this session may send. The manager rejects fields of later formats. */
     private volatile int formats = 1;
-    /** When the heartbeats were sent that no leader has acknowledged yet, by the clock of the leases. */
+    /** Send times, on the lease clock, of the heartbeats that no leader has acknowledged yet. */
     private final TreeMap<Long, Duration> beats = new TreeMap<>();
 
     private final ArrivingContents arriving = new ArrivingContents();
@@ -132,18 +132,18 @@ final class AgentSession {
         news.raise();
     }
 
-    /** The node's certificate leads to that root, and the node believes it. */
+    /** Reports that the node trusts this root certificate and has a certificate that chains to it. */
     synchronized void certified(String root) {
         certified = Optional.of(root);
         news.raise();
     }
 
-    /** There may be something to say. */
+    /** Wakes the sender thread. */
     void speak() {
         news.raise();
     }
 
-    /** Tells the manager that the daemon stops; waits a moment until it has heard that. */
+    /** Tells the manager that the daemon is stopping, and waits briefly for the session to end. */
     void goodbye(Duration back) {
         synchronized (this) {
             goodbye = Optional.of(back);
@@ -156,11 +156,14 @@ final class AgentSession {
         }
     }
 
-    /** Hears until the session ends. {@code onWelcome}: the manager took us in, and knows no less than we do. */
+    /**
+     * Receives until the session ends. {@code onWelcome} runs once the manager has accepted the node and its state has
+     * proved to be at least as recent as the node's.
+     */
     void run(Runnable onWelcome) throws LinkBroken, InterruptedException {
         var first = session.receive();
         if (first.isEmpty() || !first.get().hasWelcome()) {
-            throw new LinkBroken("the manager does not begin with a welcome");
+            throw new LinkBroken("the manager did not start the session with a Welcome message");
         }
         welcome(first.get().getWelcome());
         worker.absence().over(heartbeat);
@@ -180,7 +183,7 @@ final class AgentSession {
     private void welcome(Welcome welcome) throws LinkBroken {
         if (!welcome.getClusterId().equals(owner.cluster().value())) {
             throw new LinkBroken(
-                    "the manager belongs to cluster " + welcome.getClusterId() + ", this node to " + owner.cluster());
+                    "the manager belongs to cluster " + welcome.getClusterId() + ", but this node belongs to cluster " + owner.cluster());
         }
         goBy(welcome.getHeartbeatMillis());
         if (welcome.getNow() > 0) {
@@ -215,11 +218,11 @@ final class AgentSession {
                 write(message.getStanding().getFormats());
                 session.told(message.getStanding());
             }
-            case WELCOME, KIND_NOT_SET -> throw new LinkBroken("the manager sent what it should not have");
+            case WELCOME, KIND_NOT_SET -> throw new LinkBroken("the manager sent an unexpected message");
         }
     }
 
-    /** The cluster keeps more than before: what was said without the newer fields is said again. */
+    /** Raises the log format, and resends what was sent without the newer fields. */
     private void write(int next) {
         if (next <= formats) {
             return;
@@ -236,7 +239,9 @@ final class AgentSession {
         session.send(FieldFormats.without(message, formats));
     }
 
-    /** {@code number}: of the heartbeat that a majority of managers stands behind; 0 in a heartbeat of the manager's own. */
+    /**
+     * {@code number} is the heartbeat that a quorum of managers has confirmed, or 0 for the manager's own heartbeat.
+     */
     private synchronized void acknowledged(long number) {
         Optional.ofNullable(beats.get(number)).ifPresent(worker.leases()::renew);
         beats.headMap(number, true).clear();
@@ -245,12 +250,11 @@ final class AgentSession {
     private void take(Assignments message) throws LinkBroken {
         boolean follows = message.getSequence() == sequence + 1;
         if (!message.getComplete() && (picture.isEmpty() || !follows)) {
-            throw new LinkBroken("assignments " + message.getSequence() + " came after " + sequence);
+            throw new LinkBroken("received assignments out of order: " + message.getSequence() + " after " + sequence);
         }
         if (!follower.mayFollow(message.getPrecedence())) {
             session.outdated();
-            throw new LinkBroken("the manager is at revision " + message.getRevision()
-                    + " of an earlier time than what this node follows: it was given up, or has an old disk");
+            throw new LinkBroken("the manager's state (revision " + message.getRevision() + ") is older than the state this node has applied: the cluster was recovered without that " + "manager, or its data directory is outdated");
         }
         onFollowed.run();
         onFollowed = () -> {};
@@ -273,7 +277,7 @@ final class AgentSession {
                 news.raise();
             }
         } catch (DecodeException damaged) {
-            throw new LinkBroken("assignments that cannot be read: " + damaged.getMessage(), damaged);
+            throw new LinkBroken("cannot decode assignments: " + damaged.getMessage(), damaged);
         }
     }
 
@@ -285,7 +289,7 @@ final class AgentSession {
                 worker.follow(picture.get(), Map.of(key, whole.get()), false);
             }
         } catch (DecodeException damaged) {
-            throw new LinkBroken("a content that cannot be read: " + damaged.getMessage(), damaged);
+            throw new LinkBroken("cannot decode a secret or config: " + damaged.getMessage(), damaged);
         }
     }
 
@@ -295,8 +299,8 @@ final class AgentSession {
                 news.await(heartbeat);
                 boolean spoke = sayNews();
                 if (isGoodbye()) {
-                    // The manager ends the session when it has heard it; to end it here would take back what is on its
-                    // way.
+                    // The manager closes the session after the Goodbye. Closing it here would discard messages in
+                    // flight.
                     session.finish();
                     return;
                 }
@@ -307,10 +311,10 @@ final class AgentSession {
                 }
             }
         } catch (LinkBroken _) {
-            // The hearing thread learns it as well, and tells.
+            // The receiver thread sees the failure too, and reports it.
             session.close();
         } catch (InterruptedException _) {
-            // The session is over.
+            // The session has ended.
         }
     }
 
@@ -318,7 +322,7 @@ final class AgentSession {
         return goodbye.isPresent();
     }
 
-    /** Whether there was anything. */
+    /** Sends all pending messages and returns whether there were any. */
     private boolean sayNews() throws LinkBroken, InterruptedException {
         boolean spoke = false;
         for (var message = next(); message.isPresent(); message = next()) {
@@ -331,7 +335,7 @@ final class AgentSession {
         return spoke;
     }
 
-    /** The most urgent thing that was not said yet. */
+    /** Returns the most urgent pending message. */
     private synchronized Optional<AgentMessage> next() {
         var message = AgentMessage.newBuilder();
         if (worker.leased() && isTimeToBeat()) {

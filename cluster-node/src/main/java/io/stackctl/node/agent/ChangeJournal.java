@@ -14,11 +14,14 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /*
- * An entry is its length, its checksum and its bytes. Each checksum covers the one before it, and the first that of the file which the entries
- * change. So entries count for that very file alone, and only as far as none is missing: what a crash cut short, and what is left beside a
- * file that was written anew, is not read.
+ * An entry consists of a length, a checksum and a payload. Each checksum covers the previous one, and the first covers
+ * the base file. Entries are therefore valid only for that exact file and only up to the first gap. This discards
+ * entries truncated by a crash, and a journal left over after the base file was rewritten.
  */
-/** Changes to a file, in another beside it. Nothing is forced to the disk: they outlive the daemon, and may not outlive the machine's power. */
+/**
+ * An append-only journal of changes to a base file. It is not synced to disk, so entries survive a daemon restart but
+ * may be lost in a power failure.
+ */
 final class ChangeJournal {
     private static final int HEAD = 2 * Integer.BYTES;
 
@@ -31,7 +34,7 @@ final class ChangeJournal {
         this.file = file;
     }
 
-    /** The journal's bytes at one moment. */
+    /** A snapshot of the journal's bytes. */
     static final class Content {
         private final byte[] all;
 
@@ -39,7 +42,7 @@ final class ChangeJournal {
             this.all = all;
         }
 
-        /** Those that change a file of these bytes, the oldest first. */
+        /** Returns the entries that apply to this base file content, oldest first. */
         List<byte[]> entriesFor(byte[] base) {
             var found = new ArrayList<byte[]>();
             var rest = ByteBuffer.wrap(all);
@@ -70,7 +73,7 @@ final class ChangeJournal {
         }
     }
 
-    /** The file has these bytes now, which hold all changes so far. */
+    /** Starts an empty journal for a base file that includes all changes so far. */
     void begin(byte[] base) throws IOException {
         Files.deleteIfExists(file);
         checksum = checksum(0, base);
@@ -78,7 +81,7 @@ final class ChangeJournal {
         bytes = 0;
     }
 
-    /** After a failure no later entry would be read: it has to {@link #begin} anew. */
+    /** After a failure, call {@link #begin} again: later entries would be unreadable. */
     void append(byte[] entry) throws IOException {
         int next = checksum(checksum, entry);
         var framed = ByteBuffer.allocate(HEAD + entry.length)
@@ -97,7 +100,7 @@ final class ChangeJournal {
         bytes += framed.limit();
     }
 
-    /** Since it began. */
+    /** The number of entries since {@link #begin}. */
     int entries() {
         return entries;
     }

@@ -2,9 +2,9 @@ package io.stackctl.node.agent;
 
 import io.stackctl.wire.proto.ManagerMessage;
 
-/** What managers ask of this node for their clients: output of containers, and commands in them. */
+/** Dispatches the log and exec requests that managers forward to this node for their clients. */
 record ClientRequests(TaskLogs logs, TaskCommands commands) {
-    /** Begins or ends it; returns at once. Every other message is for the session. */
+    /** Starts or cancels a request without blocking. Ignores other messages. */
     void take(ManagerMessage message) {
         if (message.hasLogs()) {
             logs.publish(message.getLogs());
@@ -15,7 +15,10 @@ record ClientRequests(TaskLogs logs, TaskCommands commands) {
         }
     }
 
-    /** Another manager asks for logs anew. Commands have streams of their own, which may outlive the session. */
+    /**
+     * Cancels log requests, which the next manager repeats. Commands have their own streams and may outlive the
+     * session.
+     */
     void sessionOver() {
         logs.cancelAll();
     }

@@ -10,42 +10,42 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** The names and published ports of a node. */
+/** A node's DNS, load balancing and published ports. */
 public interface DataPlane {
     /**
-     * Serves what the picture says; when this returns, no traffic goes by an older one.
+     * Applies the desired node state. After this returns, no traffic is routed by an older state.
      *
-     * @throws IOException something could not be had, such as a port; what can be served is served all the same
+     * @throws IOException if a resource such as a port is unavailable; everything else is still applied
      */
     void follow(NodePicture picture) throws IOException, InterruptedException;
 
-    /** The same with what was kept on disk, until a manager says what holds now. */
+    /** Applies the state saved on disk, until a manager sends the current state. */
     default void resume(NodePicture kept) throws IOException, InterruptedException {
         follow(kept);
     }
 
     /**
-     * Who is on networks of the cluster here now with a hardware address that may be any.
+     * Updates the local members of cluster networks whose MAC addresses may be arbitrary.
      *
-     * @param containers all that are no tasks
+     * @param containers all attached containers that are not tasks
      */
     default void joined(List<JoinedContainer> containers, List<TaskInterface> tasks) {}
 
     /**
-     * Whether that node answers to encrypted packets; empty when this one shares no encrypted network with it.
+     * Returns whether another node responds to encrypted packets; empty if the nodes share no encrypted network.
      *
-     * @param other its address on the transit
+     * @param other the other node's address on the transit network
      */
     default Optional<Boolean> encryptedWay(Ipv4Address other) {
         return Optional.empty();
     }
 
-    /** The other program that has this published port here, as one line for the user. */
+    /** Describes, in one line for the user, the other process that occupies this published port. */
     default Optional<String> holder(PortSpec port) {
         return Optional.empty();
     }
 
-    /** {@code tunnelPort}: UDP; empty when no other node sends there. */
+    /** {@code tunnelPort} is the UDP port of the overlay tunnel; empty if no other node sends to it. */
     default FirewallFaults firewallFaults(Optional<Integer> tunnelPort) {
         return FirewallFaults.NONE;
     }

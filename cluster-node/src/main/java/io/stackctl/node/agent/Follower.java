@@ -25,13 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings names and ports of the node up to the latest picture, keeps it on disk, and says which revision is followed.
- * What fails is tried again until it works or a newer picture takes its place.
+ * Applies the latest desired node state to DNS and load balancing, saves it to disk, and reports the applied revision.
+ * Failures are retried until they succeed or a newer state arrives.
  */
 final class Follower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
 
-    /** Nothing to do but to wait for news. */
+    /** The wait time when no work is pending. */
     private static final Duration IDLE = Duration.ofHours(1);
 
     private final Worker worker;
@@ -51,7 +51,7 @@ final class Follower implements AutoCloseable {
     /** A network may have been removed: its bridge, tunnel and rules must be set up again although the desired state is unchanged. */
     private final AtomicBoolean networkLost = new AtomicBoolean();
 
-    /** {@code kept}: it was on the disk, and no manager has said yet that it still holds. */
+    /** {@code kept} means that the state was read from disk and no manager has confirmed it yet. */
     private record Told(NodePicture picture, boolean kept) {}
 
     Follower(Worker worker, Reporter reporter, DataPlane plane, LocalState disk, Consumer<Revision> onFollowed) {
@@ -72,12 +72,12 @@ final class Follower implements AutoCloseable {
         thread.start();
     }
 
-    /** How long it took to serve each new picture. */
+    /** The time taken to apply each new desired node state. */
     Durations.Counted times() {
         return follows.counted();
     }
 
-    /** Whether a picture of that precedence is no older than any that was followed, also before a restart. */
+    /** Returns whether this precedence is at least that of every state applied so far, including before a restart. */
     boolean mayFollow(long precedence) {
         return disk.advance(precedence);
     }
@@ -87,7 +87,7 @@ final class Follower implements AutoCloseable {
         news.raise();
     }
 
-    /** Until a manager is found. */
+    /** Applies the saved state until a manager is reachable. */
     void resume(NodePicture kept) {
         latest = Optional.of(new Told(kept, true));
         news.raise();
@@ -98,7 +98,7 @@ final class Follower implements AutoCloseable {
         return sync.cause();
     }
 
-    /** A task's status changed: it is kept with the picture. */
+    /** Signals that a task status changed and must be saved with the desired node state. */
     void statusChanged() {
         news.raise();
     }
@@ -115,7 +115,7 @@ final class Follower implements AutoCloseable {
                     continue;
                 }
                 var picture = told.get().picture();
-                // Neither needs the other. Managers hear of it once both are done.
+                // Saving and applying are independent. The revision is confirmed once both are done.
                 var keeping = CompletableFuture.supplyAsync(() -> keep(picture), Thread::startVirtualThread);
                 if (networkLost.getAndSet(false)) {
                     followed = Optional.empty();
@@ -136,11 +136,11 @@ final class Follower implements AutoCloseable {
                 }
             }
         } catch (InterruptedException _) {
-            // The daemon stops.
+            // The daemon is stopping.
         }
     }
 
-    /** Waits for news. A node that has nothing else to do tidies its disk meanwhile. */
+    /** Waits for a signal, and compacts the saved state if the node stays idle. */
     private void await(Duration atMost) throws InterruptedException {
         if (!atMost.equals(IDLE)) {
             news.await(atMost);
@@ -151,8 +151,8 @@ final class Follower implements AutoCloseable {
     }
 
     /**
-     * A new picture is written at once; statuses come in bursts, and are written together. False when there is something left
-     * to write.
+     * Saves a new desired state immediately. Statuses arrive in bursts, so their writes are batched. Returns false if
+     * data remains to be written.
      */
     private boolean keep(NodePicture picture) {
         var statuses = reporter.statuses();
@@ -170,14 +170,14 @@ final class Follower implements AutoCloseable {
             keptStatuses = statuses;
             return true;
         } catch (IOException failure) {
-            LOG.warn("cannot keep the node's tasks on disk: {}", failure.toString());
+            LOG.warn("cannot save the node's task state to disk: {}", failure.toString());
             return false;
         }
     }
 
     /**
-     * False when there is something left to do. A bridge that cannot be made keeps nobody waiting for this node, for no
-     * container can be on it yet; its name server follows when it is there.
+     * Returns false if a retry is needed. Failing to create a bridge does not delay confirming the revision, because no
+     * container can be on that bridge yet. Its DNS server starts once the bridge exists.
      */
     private boolean serve(Told told, Pauses pauses, CompletableFuture<Boolean> keeping) throws InterruptedException {
         var picture = told.picture();
@@ -207,12 +207,12 @@ final class Follower implements AutoCloseable {
             sync.failed(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         }
         if (trouble.isPresent() && pauses.tries() == 0) {
-            LOG.warn("names or ports do not follow revision {} yet: {}", picture.revision(), trouble.get());
+            LOG.warn("DNS and load balancer updates for revision {} are not applied yet: {}", picture.revision(), trouble.get());
         }
         return trouble.isEmpty();
     }
 
-    /** When this returns, nothing is written to the disk any more. */
+    /** After this returns, nothing more is written to disk. */
     @Override
     public void close() {
         boolean ran = thread.isAlive();

@@ -27,33 +27,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * A node confirms a revision only when it is kept, so writing stands between a task and its first request. All of a picture grows with the
- * cluster, and has to be forced to the disk before it replaces the file. So only what changed is written at once, into a journal, and the
- * whole when the node has time or the journal is long.
+ * A node confirms a revision only after saving it, so this write delays a task's first request. The full state grows
+ * with the cluster and must be synced before it replaces the file. Changes are therefore appended to a journal, and the
+ * full state is written when the node is idle or the journal is long.
  */
 /**
- * The node's last picture and its tasks' last statuses on disk, so that a daemon that starts anew serves names and
- * ports, and takes up its containers, before it reaches a manager. Holds no secret; the environment of services is in
- * it, and so it is for the daemon's user alone.
+ * Stores the last desired node state and task statuses on disk, so that a restarted daemon can restore DNS and load
+ * balancing and adopt its containers before it reaches a manager. The file holds no secrets, but it does hold service
+ * environment variables, so only the daemon's user can read it.
  */
 public final class LocalState {
     private static final Logger LOG = LoggerFactory.getLogger(LocalState.class);
 
-    /** Of the file, and of each entry of its journal. */
+    /** The format version of the file and of each journal entry. */
     private static final int FORMAT = 1;
 
     private final Path file;
     private final ChangeJournal journal;
-    /** Of the newest picture that the node followed. */
+    /** The precedence of the newest desired state that the node has accepted. */
     private long precedence;
 
-    /** What was read or given last, whether or not the disk took it. */
+    /** The state last read or passed to {@link #write}, even if the write failed. */
     private Optional<Kept> latest = Optional.empty();
 
-    /** File and journal hold {@link #latest}, and the journal takes further entries: not that of an earlier life, and not after a failure. */
+    /**
+     * Whether the file and journal hold {@link #latest} and entries can be appended. False after a restart or a failed
+     * write.
+     */
     private boolean appendable;
 
-    /** The file holds it without the journal. */
+    /** Whether the file is complete without the journal. */
     private boolean compact = true;
 
     public LocalState(Path file) {
@@ -61,19 +64,20 @@ public final class LocalState {
         this.journal = new ChangeJournal(file.resolveSibling(file.getFileName() + ".changes"));
     }
 
-    /** What was kept. */
+    /** The saved state. */
     public record Kept(NodePicture picture, SortedMap<TaskKey, Status> statuses) {}
 
     /**
-     * What an earlier life of the node kept; empty when there is none.
+     * Reads the state saved by an earlier run of the daemon; empty if there is none.
      *
-     * @throws IOException the file cannot be read, is damaged, of another node, or written by a newer version
+     * @throws IOException if the file is unreadable, is corrupt, belongs to another node, or was written by a newer
+     *     version
      */
     public synchronized Optional<Kept> read(NodeId node) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        // Before the file: one that is replaced in between holds these changes.
+        // Read the journal first: if the file is replaced in between, the new file includes these changes.
         var changes = journal.read();
         var whole = Files.readAllBytes(file);
         try {
@@ -92,7 +96,9 @@ public final class LocalState {
         }
     }
 
-    /** The picture after the file, or after one entry of its journal; {@code statuses} are changed to those of then. */
+    /**
+     * Applies the file or one journal entry. Returns the resulting desired state and updates {@code statuses} in place.
+     */
     private NodePicture apply(byte[] bytes, NodeId node, Optional<NodePicture> before, Map<TaskKey, Status> statuses)
             throws IOException, DecodeException {
         var kept = KeptPicture.parseFrom(bytes);
@@ -115,8 +121,8 @@ public final class LocalState {
     }
 
     /**
-     * Whether a picture of that precedence may be followed: it is not older than one that was. Managers that do not say
-     * theirs, 0, are believed.
+     * Accepts a precedence unless it is older than one already accepted. 0 means that the manager does not send a
+     * precedence, and is always accepted.
      */
     synchronized boolean advance(long next) {
         if (next > 0 && next < precedence) {
@@ -141,8 +147,8 @@ public final class LocalState {
     }
 
     /**
-     * Replaces what was kept. A daemon that is killed after that finds the new; a machine that lost its power may find what was kept up to half
-     * a minute before, whole. Managers tell the node the rest when it is back.
+     * Replaces the saved state. The new state survives a killed daemon. After a power failure, the host may have a
+     * consistent state up to 30 seconds older; the managers send the rest when the node reconnects.
      */
     public synchronized void write(NodePicture picture, Map<TaskKey, Status> statuses) throws IOException {
         var next = new Kept(picture, new TreeMap<>(statuses));
@@ -159,7 +165,7 @@ public final class LocalState {
         appendable = true;
     }
 
-    /** Has the file alone hold all that was read or written: versions that know no journal read it, and it is on the disk. */
+    /** Merges the journal into the file and syncs it, so that versions without journal support can read it. */
     public synchronized void compact() throws IOException {
         if (!compact) {
             appendable = false;
@@ -169,16 +175,19 @@ public final class LocalState {
         }
     }
 
-    /** For who can do nothing about a failure: nothing is lost by it, and the next change tries again. */
+    /** Compacts and only logs a failure: no data is lost, and the next change retries. */
     void tryToCompact() {
         try {
             compact();
         } catch (IOException failure) {
-            LOG.warn("cannot write the node's tasks to disk anew: {}", failure.toString());
+            LOG.warn("cannot compact the node's task state on disk: {}", failure.toString());
         }
     }
 
-    /** Empty where no change leads from one to the other: an older manager that takes over tells less, and in another order. */
+    /**
+     * Returns the journal entry, or empty if no delta yields the new state. That happens when an older manager takes
+     * over and sends fewer fields in a different order.
+     */
     private Optional<KeptPicture> change(Kept before, Kept after) {
         var picture = after.picture();
         var delta = PictureDelta.inDetail(before.picture(), picture);

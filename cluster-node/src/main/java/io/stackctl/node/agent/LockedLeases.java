@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops the tasks whose leases end while a manager is locked. It hears nobody and starts nothing, but its containers may
- * run on, and the other managers count on the leases. What it takes lies on the disk in clear: the node's last tasks, and
- * when its leases were renewed.
+ * Stops tasks whose leases expire while a manager is locked. A locked manager has no session and starts nothing, but
+ * its containers may still run, and the other managers rely on the leases. The data needed here, the node's last tasks
+ * and the last lease renewal, is stored unencrypted.
  */
 public final class LockedLeases implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LockedLeases.class);
@@ -46,14 +46,14 @@ public final class LockedLeases implements AutoCloseable {
                 tasks.put(key, task);
             }
         });
-        // What does not run stays like that: there is nobody to start it.
+        // A task that is not running stays stopped, because a locked node starts nothing.
         this.keeper = new LeaseKeeper(runtime, leases, this::tasks, this::stopped, this::done);
     }
 
     /**
-     * Begins at once; to be closed before the node's worker takes over. Empty when the node had nothing to do.
+     * Starts enforcing leases; empty if the node has no saved state. Close the result before the node's worker starts.
      *
-     * @throws IOException what was kept cannot be read
+     * @throws IOException if the saved state cannot be read
      */
     public static Optional<LockedLeases> keep(
             Owner owner, ContainerRuntime runtime, LocalState disk, Leases leases, InstantSource clock)
@@ -63,7 +63,7 @@ public final class LockedLeases implements AutoCloseable {
         return locked;
     }
 
-    /** Those that may still have to be stopped. */
+    /** The tasks that may still have to be stopped. */
     synchronized List<TaskAssignment> tasks() {
         return List.copyOf(tasks.values());
     }
@@ -72,7 +72,7 @@ public final class LockedLeases implements AutoCloseable {
         tasks.remove(task);
     }
 
-    /** Kept on the disk, so that the unlocked node does not take it for a task that ended by itself. */
+    /** Saves the status, so that the node does not assume after unlocking that the task exited by itself. */
     private synchronized void stopped(TaskKey task) {
         done(task);
         if (closed) {
@@ -84,17 +84,17 @@ public final class LockedLeases implements AutoCloseable {
         try {
             disk.write(kept.picture(), statuses);
         } catch (IOException failure) {
-            LOG.warn("cannot keep on disk that task {} was stopped: {}", task.task(), failure.toString());
+            LOG.warn("cannot save to disk that task {} was stopped: {}", task.task(), failure.toString());
         }
     }
 
-    /** Stops all of them: from now on nobody looks after their leases. */
+    /** Stops all tasks with a lease, because their leases will no longer be enforced. */
     public void giveUp() {
         leases.lapse();
         keeper.endOverdue(tasks());
     }
 
-    /** When this returns, nothing is written to the disk any more. */
+    /** After this returns, nothing more is written to disk. */
     @Override
     public void close() {
         synchronized (this) {

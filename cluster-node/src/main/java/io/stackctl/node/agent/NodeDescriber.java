@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** What a node says of itself: what its engine says, or while none answers, what its kernel does. */
+/** Builds the node description from the engine, or from the kernel while the engine is unreachable. */
 final class NodeDescriber {
     private static final Path ROOT = Path.of("/");
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
@@ -48,13 +48,13 @@ final class NodeDescriber {
         return machine()
                 .withHeap(Runtime.getRuntime().maxMemory())
                 .with(way)
-                // The firewall that guards the way leads to services as well.
+                // The firewall that protects the overlay data path also routes virtual IPs.
                 .withServiceAddresses(way.isPresent())
                 .with(surroundings())
                 .withAttached(attached());
     }
 
-    /** Those of an engine that does not answer run on. */
+    /** Keeps the last result while the engine is unreachable, because the containers keep running. */
     private List<AttachedContainer> attached() {
         try {
             var joined = runtime.joined();
@@ -65,22 +65,25 @@ final class NodeDescriber {
                     .limit(Limits.ATTACHED_CONTAINERS)
                     .toList();
         } catch (RuntimeFailure _) {
-            // As it was.
+            // Keep the last result.
         }
         return attached;
     }
 
-    /** Of an engine that does not answer the bridges are not known, and would look like networks of the machine. */
+    /**
+     * Keeps the last result while the engine is unreachable, because the cluster's bridges would be mistaken for host
+     * networks.
+     */
     private HostNetworks surroundings() {
         try {
             var own = Set.copyOf(runtime.networks());
             var found = new MachineNetworks(ROOT).besides(own).withRoutes(runtime.hiddenSubnets());
-            // One that came or went meanwhile would look like a network of the machine.
+            // A bridge created or removed in the meantime would be mistaken for a host network.
             if (found.equals(networks) || Set.copyOf(runtime.networks()).equals(own)) {
                 networks = found;
             }
         } catch (RuntimeFailure _) {
-            // As it was.
+            // Keep the last result.
         }
         return networks;
     }
@@ -108,7 +111,7 @@ final class NodeDescriber {
         }
     }
 
-    /** As engines name it. */
+    /** The architecture as the Docker Engine names it. */
     private static String architecture() {
         var name = System.getProperty("os.arch").toLowerCase(Locale.ROOT);
         return switch (name) {

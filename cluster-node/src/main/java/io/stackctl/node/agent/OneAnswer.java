@@ -5,7 +5,7 @@ import io.stackctl.node.docker.ContainerCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** A use of a container that is over with one word. */
+/** A container operation whose result is a fixed text and exit code. */
 final class OneAnswer implements ContainerCommand {
     private final int code;
     private Optional<Output> text;
@@ -31,6 +31,6 @@ final class OneAnswer implements ContainerCommand {
 
     @Override
     public void close() {
-        // Nothing is open.
+        // Nothing to close.
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Wakes the task runners that an event of the engine concerns. */
+/** Wakes the task runners affected by an engine event. */
 final class RunnerSignals implements EngineWatch.Listener {
     private final Consumer<String> signalTask;
     private final Supplier<List<TaskRunner>> runners;

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs commands in containers for clients of the managers. Each has a stream of its own and two threads, which go no faster than the slower
- * side. A command whose client is gone is told that its terminal is.
+ * Runs commands in containers for clients of the managers. Each command has its own stream and two threads, with
+ * backpressure in both directions. If the client disconnects, the command receives a hangup signal.
  */
 final class TaskCommands {
     private static final Logger LOG = LoggerFactory.getLogger(TaskCommands.class);
@@ -44,14 +44,14 @@ final class TaskCommands {
         this.processes = processes;
     }
 
-    /** Begins it; returns at once. */
+    /** Starts the command without blocking. */
     void start(ExecRequest request) {
         var thread = Thread.ofVirtual().name("command-" + request.getId()).unstarted(() -> run(request));
         running.put(request.getId(), thread);
         thread.start();
     }
 
-    /** Nobody reads on. */
+    /** Interrupts all running commands. */
     void cancelAll() {
         running.values().forEach(Thread::interrupt);
     }
@@ -63,9 +63,9 @@ final class TaskCommands {
                 serve(request.getStart(), client);
             }
         } catch (LinkBroken broken) {
-            LOG.info("the output of a command was not taken: {}", broken.getMessage());
+            LOG.info("cannot send the output of a command: {}", broken.getMessage());
         } catch (InterruptedException _) {
-            // The agent stops.
+            // The agent is stopping.
         } finally {
             running.remove(request.getId());
         }
@@ -79,7 +79,7 @@ final class TaskCommands {
             if (client.send(refused(failure))) {
                 client.finish();
                 while (client.receive().isPresent()) {
-                    // The manager ends the stream when it has passed all on.
+                    // The manager closes the stream after it has forwarded everything.
                 }
             }
             return;
@@ -92,7 +92,7 @@ final class TaskCommands {
     private ContainerCommand begin(ExecStart start) throws RuntimeFailure {
         if (running.size() > AgentLimits.COMMANDS) {
             throw new RuntimeFailure(
-                    Kind.REFUSED, "this node runs " + AgentLimits.COMMANDS + " commands for others already");
+                    Kind.REFUSED, "this node is already running the maximum of " + AgentLimits.COMMANDS + " client commands");
         }
         if (start.hasWatch()) {
             return new UsageWatch(worker, runtime);
@@ -119,12 +119,12 @@ final class TaskCommands {
         return attached;
     }
 
-    /** Its name. */
+    /** Returns the name of the task's container. */
     private String container(ExecStart start) throws RuntimeFailure {
         return worker.container(start.getTaskId())
                 .map(Worker.NamedContainer::name)
                 .orElseThrow(() -> new RuntimeFailure(
-                        Kind.NOT_FOUND, "task " + start.getTaskId() + " is not on this node any more"));
+                        Kind.NOT_FOUND, "task " + start.getTaskId() + " is no longer on this node"));
     }
 
     private void converse(ContainerCommand command, CommandStream client) throws LinkBroken, InterruptedException {
@@ -180,21 +180,21 @@ final class TaskCommands {
                     ? ExecOutput.newBuilder().setErrorOutput(bytes)
                     : ExecOutput.newBuilder().setOutput(bytes);
             if (!client.send(message.build())) {
-                throw new LinkBroken("nobody is there any more");
+                throw new LinkBroken("the client disconnected");
             }
         }
     }
 
-    /** Until the stream ends: with the command, or because nobody is there any more. */
+    /** Forwards input until the command exits or the client disconnects. */
     private void feed(ContainerCommand command, CommandStream client, AtomicBoolean over) {
         try {
             for (var input = client.receive(); input.isPresent(); input = client.receive()) {
                 take(input.get(), command);
             }
         } catch (LinkBroken | InterruptedException gone) {
-            // Told below.
+            // Handled below.
         } catch (RuntimeFailure failure) {
-            LOG.info("a command's input was not taken: {}", failure.text());
+            LOG.info("cannot forward input to a command: {}", failure.text());
         }
         if (!over.get()) {
             hangUp(command);
@@ -207,7 +207,7 @@ final class TaskCommands {
             case END -> command.endInput();
             case SIZE -> command.resize(size(input.getSize()));
             case START, KIND_NOT_SET -> {
-                // A later client may say more than this node knows.
+                // Ignore input kinds added by newer clients.
             }
         }
     }
@@ -216,7 +216,7 @@ final class TaskCommands {
         try {
             command.process().ifPresent(process -> processes.hangUp(process.container(), process.pid()));
         } catch (RuntimeFailure failure) {
-            LOG.warn("a command goes on without its client: {}", failure.text());
+            LOG.warn("cannot stop a command whose client disconnected: {}", failure.text());
         }
         command.close();
     }

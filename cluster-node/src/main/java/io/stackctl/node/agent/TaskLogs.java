@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the output of containers to the managers that asked, in the order of its times. A request has one thread for
- * each of its tasks, and bounded queues: a reader that is slow slows the reading of the engine, and costs nothing else.
+ * Streams container logs, in timestamp order, to the managers that requested them. A request has one thread per task
+ * and bounded queues, so a slow client only slows down reading from the engine.
  */
 final class TaskLogs {
     private static final Logger LOG = LoggerFactory.getLogger(TaskLogs.class);
@@ -48,7 +48,7 @@ final class TaskLogs {
         this.runtime = runtime;
     }
 
-    /** Begins to send what the request asks for; returns at once. */
+    /** Starts streaming the requested logs without blocking. */
     void publish(LogRequest request) {
         var publication = new Publication(request);
         var before = publications.put(request.getId(), publication);
@@ -91,9 +91,9 @@ final class TaskLogs {
         private void run() {
             try {
                 if (publications.size() > LogLimits.REQUESTS) {
-                    errors.add("node " + node + " serves " + LogLimits.REQUESTS + " log requests already");
+                    errors.add("node " + node + " is already serving the maximum of " + LogLimits.REQUESTS + " log requests");
                 } else {
-                    // All of them are there before the first line is read: it may not be the earliest.
+                    // Register all sources before reading: the first line read may not be the earliest.
                     var sources = new TreeMap<String, Integer>();
                     request.getTaskIdsList().forEach(task -> sources.put(task, lines.open()));
                     sources.forEach(this::startReader);
@@ -103,9 +103,9 @@ final class TaskLogs {
                     sink.finish();
                 }
             } catch (LinkBroken broken) {
-                LOG.info("the lines of a log request were not taken: {}", broken.getMessage());
+                LOG.info("cannot send logs to the manager: {}", broken.getMessage());
             } catch (InterruptedException _) {
-                // Nobody wants them any more.
+                // The request was canceled.
             } finally {
                 readers.forEach(Thread::interrupt);
                 lines.close();
@@ -113,7 +113,7 @@ final class TaskLogs {
             }
         }
 
-        /** Sends lines together that are there together. The last chunk tells what could not be had. */
+        /** Sends the available lines in batches. The last chunk carries any errors. */
         private void send(LogSink sink) throws LinkBroken, InterruptedException {
             while (!lines.over()) {
                 var together = new ArrayList<LogLine>();
@@ -155,12 +155,12 @@ final class TaskLogs {
             try (var frames = runtime.logs(container.get().name(), query(task))) {
                 copy(frames, container.get(), source);
             } catch (RuntimeFailure failure) {
-                // A pruned container has no logs, which is no error of the request.
+                // A pruned container has no logs, which is not an error.
                 if (!Thread.currentThread().isInterrupted() && !failure.objectRemoved()) {
                     errors.add("task " + task + ": " + failure.text());
                 }
             } catch (InterruptedException _) {
-                // Nobody wants them any more.
+                // The request was canceled.
             }
         }
 

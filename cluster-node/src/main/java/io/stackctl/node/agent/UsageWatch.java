@@ -13,7 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** What the node's tasks use, again and again until nobody looks any more. */
+/** Streams the resource usage of the node's tasks until the client disconnects. */
 final class UsageWatch implements ContainerCommand {
     private final Worker worker;
     private final ContainerRuntime runtime;
@@ -39,7 +39,7 @@ final class UsageWatch implements ContainerCommand {
         return Optional.of(new Output(false, Bytes.of(sample().toByteArray())));
     }
 
-    /** Many at once: an engine may take a second for each. */
+    /** Samples concurrently, because the engine may take a second per container. */
     private UsageMessage sample() throws RuntimeFailure {
         var message = UsageMessage.newBuilder();
         var answers = new ConcurrentLinkedQueue<TaskUsageMessage>();
@@ -51,7 +51,7 @@ final class UsageWatch implements ContainerCommand {
                         try {
                             answers.add(usage(container));
                         } catch (RuntimeFailure failure) {
-                            // Others have no container yet, or none any more.
+                            // Other failures mean that the container does not exist yet or was removed.
                             if (failure.unreachable()) {
                                 silence.add(failure);
                             }

@@ -52,8 +52,8 @@ import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 
 /**
- * Runs what the node's picture holds: one runner for each task of it, networks and files for them, and an end for what is
- * no longer in it. Containers outlive the worker; the next one finds them again.
+ * Runs the tasks of the desired node state: one runner per task, plus their networks and files. Removes whatever is no
+ * longer desired. Containers outlive the worker, and the next worker adopts them.
  */
 public final class Worker implements AutoCloseable {
     private final NodeTools tools;
@@ -62,16 +62,16 @@ public final class Worker implements AutoCloseable {
     private final EngineWatch watch;
     private final LeaseKeeper keeper;
     private final Absence absence;
-    /** Runners by task, also those that have done their last step while the picture still names the task. */
+    /** Runners by task, including finished runners whose task is still in the desired state. */
     private final Map<TaskKey, Running> runners = new TreeMap<>();
-    /** Tasks whose runner has done its last step. */
+    /** Tasks whose runner has finished. */
     private final Set<TaskKey> finished = new HashSet<>();
 
-    /** For events, which name tasks alone. */
+    /** Task keys by task ID, because engine events carry only the task ID. */
     private final Map<String, TaskKey> byTask = new HashMap<>();
 
     private Revision newest = Revision.ZERO;
-    /** Tasks of the picture with a lease. */
+    /** Whether any task in the desired state has a lease. */
     private volatile boolean leased;
 
     private boolean started;
@@ -79,7 +79,10 @@ public final class Worker implements AutoCloseable {
 
     private record Running(TaskRunner runner, Thread thread) {}
 
-    /** A worker on an engine; {@code files}, {@code reporter} and {@code leases} may be shared with an earlier one of this process. */
+    /**
+     * Creates a worker for an engine. {@code files}, {@code reporter} and {@code leases} may be shared with an earlier
+     * worker in this process.
+     */
     public static Worker on(
             Owner owner,
             ContainerRuntime runtime,
@@ -132,7 +135,7 @@ public final class Worker implements AutoCloseable {
                 _ -> {});
     }
 
-    /** Begins to hear what happens at the engine; once is enough. */
+    /** Starts watching the engine. Idempotent. */
     public synchronized void start() {
         if (!started) {
             started = true;
@@ -145,9 +148,9 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Takes up the tasks of a picture that was kept on disk: their containers are watched, ended ones reported. Nothing
-     * is made, started or removed before {@link #follow} brings a picture of a manager. First of all, what has run beyond
-     * its lease is stopped.
+     * Adopts the tasks of the state saved on disk: watches their containers and reports those that exited. Tasks with
+     * an expired lease are stopped first. Nothing is created, started or removed until {@link #follow} receives a state
+     * from a manager.
      */
     public void resume(NodePicture picture, Map<TaskKey, Status> recorded) {
         keeper.endOverdue(picture.tasks().values());
@@ -158,7 +161,7 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /** Whether tasks here run only as long as managers are heard of. */
+    /** Whether any task on this node has a lease. */
     boolean leased() {
         return leased;
     }
@@ -183,11 +186,11 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Does what the picture says from now on; returns at once.
+     * Applies the desired node state without blocking.
      *
-     * @param arrived contents that came with it; earlier ones are remembered while a task names them
-     * @param complete the manager told everything, not only what changed; then whatever of ours the picture does not
-     *     name is removed, unless the picture is older than one that was followed before
+     * @param arrived secret and config contents sent with it; earlier contents are kept while a task references them
+     * @param complete whether this is a full state rather than a delta; if so, the node's objects that it does not list
+     *     are removed, unless it is older than a state already applied
      */
     public synchronized void follow(NodePicture picture, Map<ContentKey, Bytes> arrived, boolean complete) {
         tools.contents().follow(picture, arrived);
@@ -198,7 +201,7 @@ public final class Worker implements AutoCloseable {
             }
             var unwanted = unwanted(picture, absence.mattered());
             tools.staleTasks().begin(unwanted, first && sweeper.allowed());
-            // One that ended just now has said so before it was waited for.
+            // A task that just ended may have reported that before the barrier began waiting for it.
             unwanted.keySet().forEach(task -> look(task.task().value()));
         }
         boolean sameNetworks = tools.networks().wants(picture.networks());
@@ -213,14 +216,15 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /** Takes these logins in the place of all earlier ones; before {@link #follow} of the picture that they came with. */
+    /** Replaces all registry credentials. Call before passing the state that they came with to {@link #follow}. */
     void logIn(Map<Logins.Key, RegistryLogin> logins) {
         tools.logins().replace(logins);
     }
 
     /**
-     * Tasks that are to end by this picture, with the time that they have for it. Those that were told so before are the
-     * managers' to wait for, unless the node was away: managers do not wait for a lost one.
+     * Returns the tasks that this state shuts down, with their stop grace periods. Tasks already told to stop are
+     * omitted because the managers wait for them, unless the node was disconnected: managers do not wait for a node
+     * that is down.
      */
     private Map<TaskKey, Duration> unwanted(NodePicture picture, boolean wasAway) {
         var unwanted = new TreeMap<TaskKey, Duration>();
@@ -244,17 +248,17 @@ public final class Worker implements AutoCloseable {
         return unwanted;
     }
 
-    /** The names and ports of this node follow that picture. */
+    /** Records that this state has been applied to the node's DNS and load balancing. */
     void served(NodePicture picture) {
         tools.traffic().follow(picture);
     }
 
-    /** Makes the networks of the latest picture that are not there. */
+    /** Creates the missing networks of the latest desired state. */
     public void ensureNetworks() throws RuntimeFailure {
         tools.networks().ensureAll();
     }
 
-    /** {@code fresh}: tasks that the worker does not know were never here. */
+    /** {@code fresh} means that tasks unknown to the worker have never run on this node. */
     private void take(NodePicture picture, Map<TaskKey, Status> recorded, boolean confirmed, boolean fresh) {
         if (closed) {
             return;
@@ -288,7 +292,7 @@ public final class Worker implements AutoCloseable {
         thread.start();
     }
 
-    /** Managers have forgotten the task. */
+    /** Handles a task that the managers have deleted. */
     private void leave(TaskKey key, Running running) {
         var runner = running.runner();
         runner.follow(new Orders(runner.orders().assignment(), true, true));
@@ -298,7 +302,7 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /** On the runner's thread, as its last act: container and files are gone. */
+    /** Called last on the runner's thread, after the container and files are removed. */
     private synchronized void removed(TaskKey key) {
         finished.add(key);
         tools.staleTasks().ended(key);
@@ -327,7 +331,7 @@ public final class Worker implements AutoCloseable {
         return runners.values().stream().map(Running::runner).toList();
     }
 
-    /** Calls back, on some thread, when a network that the node needs may have been removed. */
+    /** Sets the callback to run, on any thread, when a required network may have been removed. */
     void onNetworkLoss(Runnable callback) {
         signals.onNetworkLoss(callback);
     }
@@ -336,7 +340,7 @@ public final class Worker implements AutoCloseable {
         return new TreeSet<>(byTask.keySet());
     }
 
-    /** The name of the task's container, when the task is in the picture. */
+    /** Returns the name of the task's container, if the task is in the desired state. */
     synchronized Optional<NamedContainer> container(String task) {
         return Optional.ofNullable(byTask.get(task))
                 .map(runners::get)
@@ -344,7 +348,7 @@ public final class Worker implements AutoCloseable {
                 .map(assignment -> new NamedContainer(assignment.key(), Labels.containerName(assignment)));
     }
 
-    /** Those of all tasks that are here, or will be. */
+    /** Returns the container names of all tasks, including containers not created yet. */
     synchronized List<NamedContainer> containers() {
         return runners.values().stream()
                 .map(running -> running.runner().orders().assignment())
@@ -356,25 +360,25 @@ public final class Worker implements AutoCloseable {
         return tools.processes();
     }
 
-    /** A task and the name that its container has or will have. */
+    /** A task and the current or future name of its container. */
     record NamedContainer(TaskKey task, String name) {}
 
-    /** Whether the engine answers. */
+    /** Whether the engine is reachable. */
     public boolean engineAnswers() {
         return watch.connected();
     }
 
-    /** How many tasks the node runs or is to run. */
+    /** The number of tasks that are running on or assigned to the node. */
     public synchronized int tasks() {
         return runners.size();
     }
 
-    /** Calls back, on some thread, when the engine begins or ceases to answer. */
+    /** Sets the callback to run, on any thread, when the engine becomes reachable or unreachable. */
     public void onEngineChange(Runnable callback) {
         watch.onChange(callback);
     }
 
-    /** Ends the threads, so that a later worker of this process meets none of them; containers live on. */
+    /** Stops all threads so that they cannot interfere with a later worker in this process. Containers keep running. */
     @Override
     public void close() {
         List<Thread> threads;

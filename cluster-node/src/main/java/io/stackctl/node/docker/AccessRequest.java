@@ -3,7 +3,7 @@ package io.stackctl.node.docker;
 import io.stackctl.spec.NodeAccess;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a container has of its node, as fields of the create request's host part. */
+/** Adds a container's access to host devices and namespaces to the {@code HostConfig} of a create request. */
 final class AccessRequest {
     private AccessRequest() {}
 

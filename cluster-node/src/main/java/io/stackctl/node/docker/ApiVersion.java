@@ -2,24 +2,24 @@ package io.stackctl.node.docker;
 
 import java.util.Comparator;
 
-/** A version of the engine's API, such as 1.41. */
+/** A Docker Engine API version, such as 1.41. */
 record ApiVersion(int major, int minor) implements Comparable<ApiVersion> {
-    /** Of the oldest engine that we run on, 20.10. */
+    /** The API version of the oldest supported engine, 20.10. */
     static final ApiVersion OLDEST = new ApiVersion(1, 41);
 
-    /** The newest that we speak unless a request needs a newer one. */
+    /** The version used unless a request needs a newer one. */
     static final ApiVersion OURS = new ApiVersion(1, 44);
 
-    /** The first that takes all networks of a container when it is made, each with its MAC address. */
+    /** The first version that accepts all of a container's networks, with their MAC addresses, at creation. */
     static final ApiVersion ALL_NETWORKS = new ApiVersion(1, 44);
 
-    /** Commands in containers get their terminal in the right size from the start. */
+    /** The first version that accepts an initial terminal size for exec. */
     static final ApiVersion CONSOLE_SIZE = new ApiVersion(1, 42);
 
-    /** The first with a health check's interval at start. */
+    /** The first version that supports a health check's start interval. */
     static final ApiVersion START_INTERVAL = new ApiVersion(1, 44);
 
-    /** The first with a part of a volume as a mount. */
+    /** The first version that supports volume subpaths. */
     static final ApiVersion VOLUME_SUBPATH = new ApiVersion(1, 45);
 
     private static final Comparator<ApiVersion> ORDER =
@@ -31,7 +31,7 @@ record ApiVersion(int major, int minor) implements Comparable<ApiVersion> {
             return new ApiVersion(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException _) {
             throw new RuntimeFailure(
-                    RuntimeFailure.Kind.REFUSED, "the engine names an API version that is none: '" + text + "'");
+                    RuntimeFailure.Kind.REFUSED, "the Docker Engine reported an invalid API version: '" + text + "'");
         }
     }
 

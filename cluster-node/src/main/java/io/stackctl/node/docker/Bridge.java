@@ -6,19 +6,19 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The names of a network's interfaces on every node. */
+/** Derives the interface names of a network, which are the same on every node. */
 public final class Bridge {
-    /** Bytes of a name's hash that fit, in hex, behind the prefix of an interface name of at most 15 characters. */
+    /** The number of hash bytes that fit, in hex, after the prefix of a 15-character interface name. */
     private static final int HASH_BYTES = 6;
 
     private Bridge() {}
 
-    /** The bridge on which the network's containers are. */
+    /** Returns the name of the bridge that the network's containers attach to. */
     public static String name(NetworkId network) {
         return "br-" + hash(network);
     }
 
-    /** Letters and digits that are the network's own, for the name of another interface. */
+    /** Returns a hash of the network ID for use in interface names. */
     public static String hash(NetworkId network) {
         try {
             var hash =

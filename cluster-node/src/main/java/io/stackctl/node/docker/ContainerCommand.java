@@ -5,16 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A command that runs in a container, or another use of it. One thread reads its output, another one may write its input; {@link #close} may
- * be called from any and ends a wait, but not the command.
+ * A command that runs in a container, or another streaming container operation. One thread reads the output while
+ * another may write the input. {@link #close} may be called from any thread; it ends a blocked call but does not stop
+ * the command.
  */
 public interface ContainerCommand extends AutoCloseable {
     /**
-     * What to run.
+     * The command to run.
      *
-     * @param user empty for the container's; {@code directory} likewise
-     * @param terminal the size of the terminal that it gets, whose output is one stream; empty for none
-     * @param input somebody will write to it; else its input is at its end
+     * @param user empty for the container's default, as is {@code directory}
+     * @param terminal the size of the TTY, which merges stdout and stderr; empty for no TTY
+     * @param input whether stdin is attached; otherwise the command reads EOF
      */
     record Order(
             List<String> command,
@@ -30,36 +31,36 @@ public interface ContainerCommand extends AutoCloseable {
         }
     }
 
-    /** Of a terminal. */
+    /** A terminal size. */
     record Size(int rows, int columns) {}
 
-    /** A part of what it wrote. */
+    /** A chunk of output. */
     record Output(boolean stderr, Bytes bytes) {}
 
-    /** The process by the engine's count, in the container with that id. */
+    /** A container ID and a PID as the engine reports it. */
     record MainProcess(String container, long pid) {}
 
-    /** Waits for more of the output; empty at the end. */
+    /** Waits for more output; empty at the end. */
     Optional<Output> next() throws RuntimeFailure;
 
-    /** Waits until the command's side has taken all. */
+    /** Blocks until all input has been written. */
     default void write(byte[] input) throws RuntimeFailure {
-        // Most uses read nothing.
+        // Most operations take no input.
     }
 
-    /** Nothing more will be written. */
+    /** Closes the input. */
     default void endInput() throws RuntimeFailure {
-        // As above.
+        // Most operations take no input.
     }
 
     default void resize(Size size) throws RuntimeFailure {
-        // Most uses have no terminal.
+        // Most operations have no terminal.
     }
 
-    /** With what it ended; to be asked after the last output. */
+    /** Returns the exit code. Call after the last output. */
     int exitCode() throws RuntimeFailure, InterruptedException;
 
-    /** What is to end when nobody is interested any more; empty for nothing. */
+    /** Returns the process to signal if the client disconnects, if there is one. */
     default Optional<MainProcess> process() throws RuntimeFailure {
         return Optional.empty();
     }

@@ -5,16 +5,16 @@ import io.stackctl.node.docker.ContainerRuntime.LogStream;
 import java.util.OptionalLong;
 
 /*
- * An engine that is asked for the last lines counts pieces, of which a long line has many. So the end of the log is read first,
- * as much of it as holds the lines that are wanted; then the same part is opened for the reader, and what comes before those
- * lines is passed over.
+ * The engine's {@code tail} parameter counts chunks, and a long line has many chunks. So the end of the log is read
+ * first to find how many chunks hold the requested lines. That range is then reopened for the reader, and the extra
+ * leading lines are skipped.
  */
-/** Opens a container's log where a query wants it. */
+/** Opens a container's log at the position that a query specifies. */
 final class ContainerLogs {
-    /** Pieces that are read before the first line that is wanted, which may begin in them: those of the longest line. */
+    /** Extra chunks to read, because the first requested line may begin in them. Enough for the longest line. */
     private static final int BEFORE = 64;
 
-    /** How often the part is looked for anew because the container wrote meanwhile; then it is taken as it is. */
+    /** How many times to locate the range if the container keeps writing. The last attempt is used as is. */
     private static final int TRIES = 3;
 
     private final EngineHttp http;
@@ -25,7 +25,7 @@ final class ContainerLogs {
         this.container = container;
     }
 
-    /** The end of a log: so many pieces, which begin at a time, and so many lines in them before those that are wanted. */
+    /** The end of a log: the number of chunks, the time of the first chunk, and the number of leading lines to skip. */
     private record Part(long pieces, OptionalLong begin, long before) {}
 
     LogStream open(LogQuery query) throws RuntimeFailure {
@@ -68,7 +68,7 @@ final class ContainerLogs {
         }
     }
 
-    /** An engine that cannot read on says so again to the reader, behind the lines that it has. */
+    /** Ignores a read error, which the reader gets again after the readable lines. */
     private static boolean isLine(EngineLogs logs) {
         try {
             return logs.next().isPresent();

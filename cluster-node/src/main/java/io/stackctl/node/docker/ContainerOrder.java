@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A container to be made for one task: the spec, and beside it what the node adds or has filled in. Where both hold a
- * thing ({@code environment}, {@code mounts}, {@code hostname}), the order's own counts.
+ * The definition of a task's container: the spec plus the values that the node adds or expands. {@code environment},
+ * {@code mounts} and {@code hostname} override those of the spec.
  *
- * @param task id of the task
- * @param files of the node, bound read-only onto paths of the container
+ * @param task the task ID
+ * @param files host files that are bind-mounted read-only into the container
  */
 public record ContainerOrder(
         String name,
@@ -39,22 +39,22 @@ public record ContainerOrder(
         return new ContainerOrder(name, task, spec, labels, environment, hostname, mounts, files, other);
     }
 
-    /** A file of the node that the container finds at {@code target}. */
+    /** A host file that is mounted at {@code target} in the container. */
     public record FileBind(Path source, String target) {}
 
-    /** How the container reaches others. */
+    /** The container's network configuration. */
     public sealed interface Networking {
-        /** Networks of ours, by the engine's name; at least one. */
+        /** One or more cluster networks, by their engine names. */
         record Own(List<Endpoint> endpoints) implements Networking {
             public Own {
                 endpoints = List.copyOf(endpoints);
                 if (endpoints.isEmpty()) {
-                    throw new IllegalArgumentException("a container on our networks has an address");
+                    throw new IllegalArgumentException("a container on cluster networks needs at least one endpoint");
                 }
             }
         }
 
-        /** One of the engine's own: {@code host}, {@code none} or {@code bridge}. */
+        /** A predefined engine network: {@code host}, {@code none} or {@code bridge}. */
         record Predefined(String mode) implements Networking {}
     }
 
@@ -83,14 +83,14 @@ public record ContainerOrder(
             this(network, address, options, Optional.empty());
         }
 
-        /** Follows from the address, so that neighbours on other machines can know it before the container is there. */
+        /** Derived from the IP address, so that other nodes know it before the container exists. */
         public String mac() {
             int bits = address.bits();
             return "02:42:%02x:%02x:%02x:%02x".formatted(bits >>> 24, bits >>> 16 & 255, bits >>> 8 & 255, bits & 255);
         }
     }
 
-    /** Environment and labels may hold what is not for logs. */
+    /** Omits the environment and labels, which may be sensitive. */
     @Override
     public String toString() {
         return "ContainerOrder[" + name + "]";

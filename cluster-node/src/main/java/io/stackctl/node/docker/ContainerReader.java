@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** What the engine's account of a container says. */
+/** Parses the engine's container inspect response. */
 final class ContainerReader {
     private static final int DEFAULT_RETRIES = 3;
 

@@ -17,8 +17,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The body of a create request, field by field of the spec: the only place that knows it. What the spec leaves out is
- * left out here, so that the image's own or the engine's default counts.
+ * Builds the body of a container create request from the spec. Fields that the spec omits are omitted here too, so that
+ * the image's or engine's defaults apply.
  */
 final class ContainerRequest {
     private ContainerRequest() {}
@@ -45,8 +45,8 @@ final class ContainerRequest {
     }
 
     /**
-     * The places that a container gets when it is made. Older engines take one; newer ones before API 1.54 give those that
-     * follow a MAC address of their own choice, which other nodes do not know.
+     * Returns the endpoints to include in the create request. Older engines accept only one. Newer engines before API
+     * 1.54 give endpoints connected later their own MAC addresses, which other nodes do not know.
      */
     static List<Endpoint> atCreation(Networking.Own own, EngineTraits engine) {
         return engine.api().compareTo(ApiVersion.ALL_NETWORKS) >= 0
@@ -54,7 +54,7 @@ final class ContainerRequest {
                 : own.endpoints().subList(0, 1);
     }
 
-    /** The least version of the API that can say what the order needs. */
+    /** Returns the lowest API version that can express the order. */
     static ApiVersion needs(ContainerOrder order) {
         return order.mounts().stream()
                         .anyMatch(mount -> mount instanceof MountSpec.Volume volume
@@ -63,7 +63,7 @@ final class ContainerRequest {
                 : ApiVersion.OLDEST;
     }
 
-    /** What an engine with this API, or with SELinux, would not do, and not say either. */
+    /** Returns warnings for what an engine with this API version, or with SELinux, would silently ignore. */
     static List<String> unheard(ContainerOrder order, ApiVersion engine, boolean labels) {
         var unheard = new ArrayList<String>();
         boolean startInterval = order.spec()
@@ -72,16 +72,15 @@ final class ContainerRequest {
                 .flatMap(Healthcheck::startInterval)
                 .isPresent();
         if (startInterval && engine.compareTo(ApiVersion.START_INTERVAL) < 0) {
-            unheard.add("the health check's start_interval needs engine 25 or later and is ignored");
+            unheard.add("the health check's start_interval is ignored because it requires Docker Engine 25 or later");
         }
         order.files().stream()
                 .filter(file -> labels && !MountRequest.labelled(file))
-                .forEach(file -> unheard.add("the container may not read " + file.target()
-                        + ": the engine gives no SELinux label to a file whose path has a colon"));
+                .forEach(file -> unheard.add("the container may be unable to read " + file.target() + ": the engine cannot set an SELinux label on a file whose path contains a colon"));
         return unheard;
     }
 
-    /** A place on a network, for create and connect alike. */
+    /** Builds the endpoint settings for both create and connect requests. */
     static ObjectNode endpoint(Endpoint endpoint) {
         var body = object();
         var addresses = body.putObject("IPAMConfig")
@@ -114,7 +113,7 @@ final class ContainerRequest {
         return body;
     }
 
-    /** Ports of the node that lead straight to the container; published ones of the cluster need none. */
+    /** Exposes the service's ports. Only host-mode ports are also bound; routing mesh ports need no binding. */
     private static void ports(ObjectNode body, ContainerOrder order) {
         var exposed = object();
         order.spec().ports().forEach(port -> exposed.putObject(name(port)));
@@ -143,7 +142,7 @@ final class ContainerRequest {
     private static ObjectNode host(ContainerOrder order, EngineTraits engine) {
         var spec = order.spec().container();
         var host = object();
-        // Managers decide whether another attempt follows: an engine that restarts by itself would hide the end.
+        // The managers decide on restarts. A restart by the engine would hide the exit.
         host.putObject("RestartPolicy").put("Name", "no");
         networking(host, order);
         host.set("PortBindings", bindings(order));
@@ -168,7 +167,7 @@ final class ContainerRequest {
         return host;
     }
 
-    /** On our networks a file of ours names the resolver; elsewhere the engine writes one. */
+    /** On cluster networks the daemon supplies resolv.conf. Elsewhere the engine writes it. */
     private static void networking(ObjectNode host, ContainerOrder order) {
         switch (order.networking()) {
             case Networking.Own(var endpoints) -> {
@@ -236,7 +235,7 @@ final class ContainerRequest {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    /** Whole seconds, the engine's unit: a part of one counts as one. */
+    /** Rounds up to whole seconds, the engine's unit. */
     static long seconds(Duration time) {
         return time.plusMillis(999).toSeconds();
     }

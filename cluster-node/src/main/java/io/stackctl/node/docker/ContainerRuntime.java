@@ -11,149 +11,154 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A container engine, reduced to what running tasks needs. Calls block; each may be used from any thread. Containers
- * are found by the engine's id or by name. "Ours" are the objects whose labels carry the runtime's {@link Owner}.
+ * The container engine operations needed to run tasks. Calls block and are thread-safe. Containers are identified by ID
+ * or name. An object is owned if its labels match the runtime's {@link Owner}.
  */
 public interface ContainerRuntime extends AutoCloseable {
-    /** What the engine and its machine are. */
+    /** Describes the engine and its host. */
     EngineDescription describe() throws RuntimeFailure;
 
     /**
-     * Who owns the files of the node that containers see as theirs.
+     * Returns the mapping from container user and group IDs to host IDs.
      *
-     * @throws RuntimeFailure also when the engine does not say: {@link RuntimeFailure.Kind#REFUSED}
+     * @throws RuntimeFailure also if the mapping cannot be determined, with {@link RuntimeFailure.Kind#REFUSED}
      */
     default FileOwners fileOwners() throws RuntimeFailure {
         return FileOwners.SAME;
     }
 
-    /** What the engine, or else its machine, is set to. */
+    /** Returns the engine's resolver settings, falling back to the host's. */
     default ResolverDefaults resolverDefaults() throws RuntimeFailure {
         return ResolverDefaults.NONE;
     }
 
-    /** The name servers that the engine was last seen to be set to; empty where the machine's count. Does not block. */
+    /** Returns the engine's last known DNS servers; empty if the host's apply. Does not block. */
     default List<InetAddress> nameServers() {
         return List.of();
     }
 
-    /** The image that is there under a name, a name with digest, or an id. */
+    /** Looks up a local image by name, name with digest, or ID. */
     Optional<LocalImage> image(String reference) throws RuntimeFailure;
 
-    /** Whether there is one. */
+    /** Returns whether the image exists locally. */
     default boolean hasImage(String reference) throws RuntimeFailure {
         return image(reference).isPresent();
     }
 
     /**
-     * What the image's registry has under that name now; empty for the id of an image, which no registry knows.
+     * Resolves the reference at the image's registry; empty for an image ID, which no registry knows.
      *
-     * @throws RuntimeFailure the registry does not say; {@link RuntimeFailure.Kind#LOGIN} where it wants a login, or another one
+     * @throws RuntimeFailure if the lookup fails; {@link RuntimeFailure.Kind#LOGIN} if credentials are missing or
+     *     rejected
      */
     Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login) throws RuntimeFailure;
 
-    /** Fetches an image; returns when it is there. */
+    /** Pulls an image and blocks until it is present. */
     void pull(String reference, Optional<RegistryLogin> login) throws RuntimeFailure;
 
     /**
-     * Makes the network of the assignment; does nothing when it is there as wanted. One that may be joined gets the cluster's name for it,
-     * unless another network has that, as soon as no container is on it.
+     * Creates the network unless it already exists as specified. An attachable network gets its cluster name as soon as
+     * no container is attached, unless another network has that name.
      */
     void ensureNetwork(NetworkAssignment network) throws RuntimeFailure;
 
-    /** Removes a network by its id; an absent one is fine, one in use is {@link RuntimeFailure.Kind#CONFLICT}. */
+    /**
+     * Removes a network by ID. A missing network is ignored; a network in use fails with {@link
+     * RuntimeFailure.Kind#CONFLICT}.
+     */
     void removeNetwork(String id) throws RuntimeFailure;
 
-    /** Containers that run on networks of ours, and are no tasks. */
+    /** Returns the running containers on cluster networks that are not tasks. */
     default List<JoinedContainer> joined() throws RuntimeFailure {
         return List.of();
     }
 
-    /** Interfaces of running tasks whose hardware address does not follow from their IP address. */
+    /** Returns the interfaces of running tasks whose MAC address is not derived from their IP address. */
     default List<TaskInterface> oddInterfaces() throws RuntimeFailure {
         return List.of();
     }
 
-    /** Of a network as {@link #ensureNetwork} has left it; empty before that. Does not block. */
+    /** Returns the gateway rank of a network after {@link #ensureNetwork}; empty before that. Does not block. */
     default Optional<GatewayRank> rank(NetworkId network) {
         return Optional.empty();
     }
 
-    /** Why containers here have no IPv6 addresses on networks that have some; empty when they have. */
+    /** Returns why local containers get no IPv6 addresses on IPv6 networks; empty if they do. */
     default Optional<String> ipv6Obstacle() {
         return Optional.empty();
     }
 
     /**
-     * The subnets of the engine's other networks, as far as the machine has no network card there: those of a Docker swarm. And of
-     * ours that it does not remove. The engine gives none of them to a second network.
+     * Returns the subnets that the engine has reserved but that are not visible as host interfaces, such as swarm mode
+     * networks, plus those of owned networks that it fails to remove. The engine assigns none of them to another
+     * network.
      */
     default List<Subnet> hiddenSubnets() throws RuntimeFailure {
         return List.of();
     }
 
-    /** Ids of the networks that are ours. */
+    /** Returns the IDs of the owned networks. */
     List<String> networks() throws RuntimeFailure;
 
     /**
-     * Makes a container and does not start it. One that was made for the same task before is completed, if need be, and
-     * returned; a name that anything else has is {@link RuntimeFailure.Kind#CONFLICT}.
+     * Creates a container without starting it. An existing container of the same task is completed if necessary and
+     * returned. Any other name clash fails with {@link RuntimeFailure.Kind#CONFLICT}.
      */
     Created create(ContainerOrder order) throws RuntimeFailure;
 
-    /** Starts a container; one that runs is left alone. */
+    /** Starts a container unless it is already running. */
     void start(String container) throws RuntimeFailure;
 
-    /** Sends the container's stop signal, and kills what is left after the grace; returns when it has ended. */
+    /** Sends the container's stop signal and kills it after the grace period. Blocks until it has exited. */
     void stop(String container, Duration grace) throws RuntimeFailure;
 
     /** Resumes a paused container. */
     void unpause(String container) throws RuntimeFailure;
 
-    /** A name that another container has is {@link RuntimeFailure.Kind#CONFLICT}. */
+    /** Renames a container. A name in use fails with {@link RuntimeFailure.Kind#CONFLICT}. */
     void rename(String container, String name) throws RuntimeFailure;
 
-    /** Removes a container with its anonymous volumes, killing it if it runs; an absent one is fine. */
+    /** Removes a container and its anonymous volumes, killing it if it is running. A missing container is ignored. */
     void remove(String container) throws RuntimeFailure;
 
-    /** What is known of one container. */
+    /** Inspects a container; empty if it does not exist. */
     Optional<ContainerState> inspect(String container) throws RuntimeFailure;
 
-    /** Every container that is ours, in any state. */
+    /** Returns all owned containers, in any state. */
     List<OwnContainer> containers() throws RuntimeFailure;
 
-    /** Opens the stream of what happens to containers, networks and names of images; when this returns, nothing that follows is missed. */
+    /** Opens the stream of container, network and image events. No event after this returns is missed. */
     EventStream events() throws RuntimeFailure;
 
-    /** Opens the output of a container; without {@code follow} the stream ends at its present end. */
+    /** Opens a container's logs. Without {@code follow}, the stream stops at the current end. */
     LogStream logs(String container, LogQuery query) throws RuntimeFailure;
 
-    /** For whoever wants something of a container, whether it is there or not. */
+    /** Returns the client operations on a container, without checking that it exists. */
     ContainerUses uses(String container);
 
     @Override
     void close();
 
-    /** A new container. {@code warnings}: what the engine could not honour, in its words. */
+    /** A created container. {@code warnings} describes settings that the engine could not apply. */
     record Created(String container, List<String> warnings) {
         public Created {
             warnings = List.copyOf(warnings);
         }
     }
 
-    /** One line of a list of containers. */
+    /** An entry in the container list. */
     record OwnContainer(String container, String name, String task, boolean running) {}
 
-    /** What happens at the engine, as it happens. {@link #close} may be called from another thread and ends a wait. */
+    /** A live stream of engine events. {@link #close} may be called from another thread and ends a blocked call. */
     interface EventStream extends AutoCloseable {
-        /** Waits for the next event; empty when the engine ended the stream. */
+        /** Waits for the next event; empty if the engine closed the stream. */
         Optional<EngineEvent> next() throws RuntimeFailure;
 
         @Override
         void close();
     }
 
-    /** Output of a container. {@link #close} may be called from another thread and ends a wait. */
+    /** A container's logs. {@link #close} may be called from another thread and ends a blocked call. */
     interface LogStream extends AutoCloseable {
         /** Waits for the next line; empty at the end. */
         Optional<LogFrame> next() throws RuntimeFailure;
@@ -163,19 +168,19 @@ public interface ContainerRuntime extends AutoCloseable {
     }
 
     /**
-     * One line of a container.
+     * One log line.
      *
-     * @param nanos since 1970, the engine's clock
-     * @param text without the line's end
+     * @param nanos nanoseconds since the epoch, on the engine's clock
+     * @param text the line without its terminator
      */
     record LogFrame(long nanos, boolean stderr, Bytes text) {}
 
     /**
-     * Which output.
+     * Selects log lines.
      *
-     * @param since nanoseconds since 1970, 0 for no bound; {@code until} likewise
-     * @param tail lines from the end, -1 for all
-     * @param longest bytes of a line; longer ones are cut
+     * @param since nanoseconds since the epoch, or 0 for no bound; the same applies to {@code until}
+     * @param tail the number of lines from the end, or -1 for all
+     * @param longest the maximum line length in bytes; longer lines are truncated
      */
     record LogQuery(boolean follow, long since, long until, long tail, boolean stdout, boolean stderr, int longest) {
         public LogQuery(boolean follow, long since, long until, long tail, boolean stdout, boolean stderr) {

@@ -10,16 +10,16 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * What the engine knows of one container.
+ * A container's state as the engine reports it.
  *
- * @param container the engine's id
- * @param pid of the main process while it runs, as the engine numbers it; else 0
- * @param exitCode of the main process; meaningful once it is {@link Condition#EXITED}
- * @param error what the engine says went wrong, such as a failed start
- * @param lastProbe output of the health check's latest run
- * @param networks names of those that it is attached to
- * @param image the id of the image that it was made from
- * @param paused its processes are frozen; the condition is still {@link Condition#RUNNING}
+ * @param container the container ID
+ * @param pid the main process's PID in the engine's namespace, or 0 if it is not running
+ * @param exitCode the main process's exit code; valid once the container is {@link Condition#EXITED}
+ * @param error the engine's error, such as a failed start
+ * @param lastProbe the output of the latest health check
+ * @param networks the names of the attached networks
+ * @param image the ID of the container's image
+ * @param paused whether its processes are frozen; the condition is still {@link Condition#RUNNING}
  * @param addresses its addresses on all networks; absent unless it has a process
  */
 public record ContainerState(
@@ -39,7 +39,7 @@ public record ContainerState(
         String image,
         boolean paused,
         Optional<Set<Ipv4Address>> addresses) {
-    /** Where a container is in its life. */
+    /** A container's lifecycle state. */
     public enum Condition {
         CREATED,
         RUNNING,
@@ -48,9 +48,9 @@ public record ContainerState(
         DEAD
     }
 
-    /** What the health check says. */
+    /** The health check status. */
     public enum Health {
-        /** There is no check. */
+        /** The container has no health check. */
         NONE,
         STARTING,
         HEALTHY,
@@ -65,7 +65,7 @@ public record ContainerState(
         networks = List.copyOf(networks);
     }
 
-    /** Of a container whose image and addresses do not matter. */
+    /** Creates a state without image and addresses. */
     public ContainerState(
             String container,
             String name,

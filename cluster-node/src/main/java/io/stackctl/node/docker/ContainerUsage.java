@@ -4,17 +4,17 @@ import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a container uses.
+ * A container's resource usage.
  *
- * @param processor since it was started
- * @param memory bytes, without what the kernel can drop at once
- * @param limit of the memory; the machine's where the container has none
+ * @param processor the CPU time since the container started
+ * @param memory bytes in use, excluding reclaimable cache
+ * @param limit the memory limit, or the host's memory if the container has no limit
  */
 public record ContainerUsage(Duration processor, long memory, long limit) {
     static ContainerUsage of(JsonNode stats) {
         var memory = stats.path("memory_stats");
         var parts = memory.path("stats");
-        // The second is of control groups of version 2.
+        // The second key is used by cgroup v2.
         long cache = parts.path("total_inactive_file")
                 .asLong(parts.path("inactive_file").asLong(0));
         return new ContainerUsage(

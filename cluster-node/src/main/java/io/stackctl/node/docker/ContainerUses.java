@@ -2,29 +2,29 @@ package io.stackctl.node.docker;
 
 import java.util.Optional;
 
-/** What can be done with one container besides running it. */
+/** Client operations on one container: exec, attach, file copy and stats. */
 public interface ContainerUses {
-    /** What can be at a path. */
+    /** The type of a file. */
     enum Kind {
         FILE,
         FOLDER
     }
 
-    /** Starts a command in it, while it runs. */
+    /** Starts a command in the running container. */
     ContainerCommand exec(ContainerCommand.Order order) throws RuntimeFailure;
 
-    /** Joins its main process; what that wrote before does not come. {@code input}: for what is written to it. */
+    /** Attaches to the main process, without its earlier output. {@code input} also attaches stdin. */
     ContainerCommand attach(boolean input) throws RuntimeFailure;
 
-    /** What is at a path of its file system, behind links; empty for nothing. */
+    /** Returns the type of the file at a path, following symbolic links; empty if it does not exist. */
     Optional<Kind> look(String path) throws RuntimeFailure;
 
-    /** Its output is a tar of what is there. */
+    /** Streams the file or directory at a path as a tar archive. */
     ContainerCommand take(String path) throws RuntimeFailure;
 
-    /** Unpacks the tar that is written to it in a folder that is there. */
+    /** Extracts the tar archive written to the result into an existing directory. */
     ContainerCommand put(String folder) throws RuntimeFailure;
 
-    /** What it uses now, while it runs. */
+    /** Returns the running container's current resource usage. */
     ContainerUsage usage() throws RuntimeFailure;
 }

@@ -21,7 +21,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A Docker Engine, 20.10 or later, at its socket. */
+/** A {@link ContainerRuntime} backed by the socket of a Docker Engine 20.10 or later. */
 public final class DockerRuntime implements ContainerRuntime {
     private static final String LOGIN = "X-Registry-Auth";
 
@@ -31,7 +31,7 @@ public final class DockerRuntime implements ContainerRuntime {
     private final OddInterfaces interfaces;
     private final EngineResolver resolver = new EngineResolver(Path.of("/"));
 
-    /** {@code address}: such as {@code unix:///var/run/docker.sock}. Nothing is asked of the engine yet. */
+    /** {@code address} is a URI such as {@code unix:///var/run/docker.sock}. Does not contact the engine. */
     public DockerRuntime(URI address, Owner owner) {
         this.http = new EngineHttp(address);
         this.owner = owner;
@@ -105,7 +105,7 @@ public final class DockerRuntime implements ContainerRuntime {
         }
     }
 
-    /** The engine asks the registry, as it would for a fetch. */
+    /** The engine queries the registry as it would for a pull. */
     @Override
     public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login) throws RuntimeFailure {
         if (ImageName.isId(reference)) {
@@ -119,12 +119,12 @@ public final class DockerRuntime implements ContainerRuntime {
         } catch (RuntimeFailure failure) {
             throw failure.late()
                     ? new RuntimeFailure(
-                            Kind.BROKEN, "it did not answer within " + RegistryLimits.ANSWER.toSeconds() + " s")
+                            Kind.BROKEN, "no response within " + RegistryLimits.ANSWER.toSeconds() + " s")
                     : RegistryAccess.told(failure);
         }
         var digest = found.path("Descriptor").path("digest").asString("");
         if (digest.isEmpty()) {
-            throw new RuntimeFailure(Kind.BROKEN, "its answer has no digest");
+            throw new RuntimeFailure(Kind.BROKEN, "the response contains no digest");
         }
         return Optional.of(RegistryImage.read(digest, found.path("Platforms")));
     }
@@ -132,7 +132,7 @@ public final class DockerRuntime implements ContainerRuntime {
     @Override
     public void ensureNetwork(NetworkAssignment network) throws RuntimeFailure {
         networks.ensure(network);
-        // Names are served on it next, and not even the first question is to go to the wrong servers.
+        // DNS is served on this network next, and even the first query must go to the right upstream servers.
         resolver.look(http.info());
     }
 
@@ -210,7 +210,7 @@ public final class DockerRuntime implements ContainerRuntime {
         };
     }
 
-    /** The networks that it was not made with follow. */
+    /** Connects the networks that were not included in the create request. */
     private void connect(String container, ContainerOrder order, List<String> connected) throws RuntimeFailure {
         if (order.networking() instanceof Networking.Own(var endpoints)) {
             for (Endpoint endpoint : endpoints) {
@@ -278,7 +278,9 @@ public final class DockerRuntime implements ContainerRuntime {
         return found;
     }
 
-    /** Begins a moment in the past: engines answer before they listen, and would lose what happens in between. */
+    /**
+     * Starts slightly in the past, because the engine responds before it subscribes and would lose events in between.
+     */
     @Override
     public EventStream events() throws RuntimeFailure {
         var filters = filters();
@@ -304,7 +306,7 @@ public final class DockerRuntime implements ContainerRuntime {
                 http,
                 http.open(EngineCall.get("events")
                         .with("since", Long.toString(since))
-                        // Not by our labels: images have none of them.
+                        // No label filter, because images do not carry the owner's labels.
                         .with("filters", filters.toString())));
     }
 

@@ -3,7 +3,7 @@ package io.stackctl.node.docker;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The main process of a container. It goes on when nobody is attached to it any more. */
+/** An attachment to a container's main process, which keeps running after the client detaches. */
 record EngineAttachment(EngineHttp http, String container) implements EngineConversation.Partner {
     static ContainerCommand start(EngineHttp http, String container, boolean input) throws RuntimeFailure {
         boolean terminal = http.call(EngineCall.get("containers", container, "json"))
@@ -35,7 +35,7 @@ record EngineAttachment(EngineHttp http, String container) implements EngineConv
                 state.path("Running").asBoolean(false), state.path("ExitCode").asInt(0), Optional.empty());
     }
 
-    /** An engine that is told so ends the output as well, whatever the process still has to say. */
+    /** If the input is closed, the engine also closes the output, even while the process is still writing. */
     @Override
     public boolean hearsEndOfInput() {
         return false;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** One request of the engine's API: method and path without version, what goes with it, and how long it may take. */
+/** One Docker Engine API request: method, unversioned path, parameters, body and timeout. */
 record EngineCall(
         String method,
         String path,
@@ -29,7 +29,7 @@ record EngineCall(
         return of("PUT", path);
     }
 
-    /** For what the headers of its answer say. */
+    /** Creates a request for the response headers only. */
     static EngineCall head(String... path) {
         return of("HEAD", path);
     }
@@ -43,7 +43,7 @@ record EngineCall(
                 method, encoded(path), Map.of(), Map.of(), Optional.empty(), ApiVersion.OLDEST, EngineLimits.CALL);
     }
 
-    /** Names of images hold slashes, which the engine wants as they are. */
+    /** Image names contain slashes, which the engine expects unescaped. */
     private static String encoded(String... parts) {
         var path = new StringBuilder();
         for (var part : parts) {
@@ -76,7 +76,7 @@ record EngineCall(
         return new EngineCall(method, path, query, headers, Optional.of(json), least, limit);
     }
 
-    /** The request means nothing to an engine with an older API. */
+    /** Sets the minimum API version for the request. */
     EngineCall since(ApiVersion version) {
         return new EngineCall(method, path, query, headers, body, version, limit);
     }
@@ -85,7 +85,7 @@ record EngineCall(
         return new EngineCall(method, path, query, headers, body, least, longer);
     }
 
-    /** Path and query, for an engine that is spoken to in this version. */
+    /** Returns the path and query for this API version. */
     String target(ApiVersion version) {
         var target = new StringBuilder("/v").append(version).append(path);
         char separator = '?';
@@ -99,7 +99,7 @@ record EngineCall(
         return target.toString();
     }
 
-    /** Bodies and headers may hold what is not for logs. */
+    /** Omits the body and headers, which may be sensitive. */
     @Override
     public String toString() {
         return method + " " + path;

@@ -4,7 +4,7 @@ import io.stackctl.node.docker.ContainerCommand.MainProcess;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A command that an engine runs in a container. */
+/** An exec instance in a container. */
 record EngineCommand(EngineHttp http, String id) implements EngineConversation.Partner {
     static ContainerCommand start(EngineHttp http, String container, ContainerCommand.Order order)
             throws RuntimeFailure {
@@ -35,7 +35,7 @@ record EngineCommand(EngineHttp http, String id) implements EngineConversation.P
             var command = new EngineConversation(
                     http, new EngineCommand(http, id), order.terminal().isPresent(), stream);
             if (!sized && order.terminal().isPresent()) {
-                // Older engines can be told once it runs.
+                // Older engines accept the size only after the command has started.
                 command.resize(order.terminal().get());
             }
             return command;

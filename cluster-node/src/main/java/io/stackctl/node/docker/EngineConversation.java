@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** With a process of a container, over a connection to the engine. */
+/** Streams a container process's input and output over a hijacked engine connection. */
 final class EngineConversation implements ContainerCommand {
     private static final int STDERR = 2;
 
@@ -13,27 +13,27 @@ final class EngineConversation implements ContainerCommand {
     private final Partner partner;
     private final boolean terminal;
     private final EngineStream stream;
-    /** Of the frame that is being read. */
+    /** The bytes remaining in the current frame. */
     private int left;
 
     private boolean stderr;
     private volatile boolean closed;
 
-    /** The process. */
+    /** The process at the other end of the stream. */
     interface Partner {
-        /** What gives its terminal another size, but for the size. */
+        /** Returns the resize request, without the size parameters. */
         EngineCall resizing();
 
-        /** {@code exitCode}: 0 while it runs. */
+        /** {@code exitCode} is 0 while the process runs. */
         record State(boolean running, int exitCode, Optional<MainProcess> process) {}
 
         State state() throws RuntimeFailure;
 
-        /** Whether it learns that nothing more will be written. */
+        /** Whether the end of input is forwarded to the process. */
         boolean hearsEndOfInput();
     }
 
-    /** {@code terminal}: both outputs are one, without frames. */
+    /** With {@code terminal}, stdout and stderr are one stream without frames. */
     EngineConversation(EngineHttp http, Partner partner, boolean terminal, EngineStream stream) {
         this.http = http;
         this.partner = partner;
@@ -63,18 +63,18 @@ final class EngineConversation implements ContainerCommand {
         }
     }
 
-    /** Behind the kind of a frame: three bytes of nothing, and four of the length. */
+    /** Reads the rest of a frame header: three padding bytes and a four-byte length. */
     private int length() throws IOException {
         long length = 0;
         for (int i = 0; i < 7; i++) {
             int next = stream.read();
             if (next < 0) {
-                throw new IOException("the engine's output ends within a frame");
+                throw new IOException("the engine's output ended in the middle of a frame");
             }
             length = i < 3 ? 0 : length << 8 | next;
         }
         if (length > Integer.MAX_VALUE) {
-            throw new IOException("the engine sends a frame of " + length + " bytes");
+            throw new IOException("the engine sent an oversized frame of " + length + " bytes");
         }
         return (int) length;
     }
@@ -84,7 +84,7 @@ final class EngineConversation implements ContainerCommand {
         try {
             stream.write(input);
         } catch (IOException ended) {
-            // A process that has ended, or closed its input, reads no more; what it wrote still comes.
+            // The process has exited or closed its input. Its remaining output is still delivered.
         }
     }
 
@@ -96,7 +96,7 @@ final class EngineConversation implements ContainerCommand {
         try {
             stream.endOutput();
         } catch (IOException ended) {
-            // It reads no more.
+            // The process has stopped reading.
         }
     }
 
@@ -113,7 +113,7 @@ final class EngineConversation implements ContainerCommand {
         }
     }
 
-    /** The engine may close the stream a moment before it knows the code. */
+    /** Polls, because the engine may close the stream shortly before it knows the exit code. */
     @Override
     public int exitCode() throws RuntimeFailure, InterruptedException {
         long end = System.nanoTime() + EngineLimits.EXIT_CODE.toNanos();
@@ -123,7 +123,7 @@ final class EngineConversation implements ContainerCommand {
                 return state.exitCode();
             }
             if (System.nanoTime() - end > 0) {
-                throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the process has closed its output and runs on");
+                throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the process closed its output but is still running");
             }
             TimeUnit.NANOSECONDS.sleep(EngineLimits.EXIT_CODE_LOOK.toNanos());
         }

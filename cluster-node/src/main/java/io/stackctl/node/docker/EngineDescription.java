@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * What an engine says of itself and of its machine.
+ * A description of an engine and its host.
  *
- * @param hostname of the machine
- * @param nanoCpus all of them; 10^9 is one CPU
- * @param generic count by kind of the resources that the engine's configuration offers
- * @param swarm whether it is a node of a Docker swarm
+ * @param hostname the host's name
+ * @param nanoCpus the total CPU capacity; 10^9 is one CPU
+ * @param generic the generic resources in the engine's configuration, counted by kind
+ * @param swarm whether the engine is in swarm mode
  */
 public record EngineDescription(
         Node.Engine engine,

@@ -5,15 +5,15 @@ public sealed interface EngineEvent {
     /** {@code task} is empty for a container that is not a task's. */
     record OfContainer(String task, String action) implements EngineEvent {}
 
-    /** A client told the container with this id to terminate, as {@code docker stop} does. Precedes the event of its exit. */
+    /** A client told the container with this ID to terminate, as {@code docker stop} does. Precedes the exit event. */
     record Terminating(String container) implements EngineEvent {}
 
     /** An image name may now refer to another image. */
     record OfImage() implements EngineEvent {}
 
-    /** The container with this id left a network. The engine also reports this when a container stops. */
+    /** The container with this ID left a network. The engine also reports this when a container stops. */
     record Disconnected(String container) implements EngineEvent {}
 
-    /** {@code name}: the engine's name of the network. */
+    /** {@code name} is the network's name in the engine. */
     record NetworkRemoved(String name) implements EngineEvent {}
 }

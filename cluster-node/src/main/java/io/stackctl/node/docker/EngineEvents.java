@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MappingIterator;
 import tools.jackson.databind.ObjectReader;
 
-/** The engine's stream of events, one JSON object after the other. */
+/** Reads the engine's event stream, a sequence of JSON objects. */
 final class EngineEvents implements EventStream {
     /** SIGHUP, SIGUSR1 and SIGUSR2. */
     private static final Set<String> RELOAD_SIGNALS = Set.of("1", "10", "12");
@@ -17,7 +17,7 @@ final class EngineEvents implements EventStream {
     private final EngineHttp http;
     private final Response response;
     private final ObjectReader reader = EngineHttp.JSON.readerFor(JsonNode.class);
-    /** Made with the first wait for an event: it reads a first byte at once, and hours may pass before there is one. */
+    /** Created lazily, because its constructor reads the first byte, which may take hours to arrive. */
     private Optional<MappingIterator<JsonNode>> objects = Optional.empty();
 
     private volatile boolean closed;

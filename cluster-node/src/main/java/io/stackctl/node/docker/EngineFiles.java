@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
-/** The files of a container as the engine gives and takes them: as tar archives. */
+/** Copies files to and from a container as tar archives. */
 record EngineFiles(EngineHttp http, String container) {
     private static final String STAT = "X-Docker-Container-Path-Stat";
 
@@ -39,7 +39,7 @@ record EngineFiles(EngineHttp http, String container) {
                 }
                 throw failure;
             } catch (JacksonException | IllegalArgumentException unreadable) {
-                throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the engine does not say what " + path + " is");
+                throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the engine returned invalid file information for " + path);
             }
         }
         throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "too many levels of symbolic links: " + path);
@@ -81,14 +81,14 @@ record EngineFiles(EngineHttp http, String container) {
         }
     }
 
-    /** {@link #next} waits for the engine's word, which comes when all is unpacked, or when something is wrong. */
+    /** {@link #next} waits for the engine's response, which arrives when extraction completes or fails. */
     private record Unpacking(EngineHttp http, EngineStream stream) implements ContainerCommand {
         @Override
         public void write(byte[] input) {
             try {
                 stream.writeChunk(input);
             } catch (IOException refused) {
-                // It says why.
+                // The response carries the reason.
             }
         }
 

@@ -23,34 +23,34 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /*
- * Why not docker-java's typed commands: their enums lose what they do not know (log drivers, capabilities of newer
- * kernels), their models lack fields (options of binds, part of a volume), and they tell only a part of an error. Its
- * transport is used as it is.
+ * docker-java's typed commands are not used, only its transport. Their enums drop unknown values (log drivers,
+ * capabilities of newer kernels), their models lack fields (bind options, volume subpaths), and they report only part
+ * of an error.
  */
 
-/** Speaks HTTP with the engine, in the newest API version that both sides know. */
+/** An HTTP client for the engine that negotiates the API version. */
 final class EngineHttp implements AutoCloseable {
     static final JsonMapper JSON = JsonMapper.shared();
 
     private final URI engine;
     private final String address;
     private final DockerHttpClient client;
-    /** What the engine offers; asked again after it was away, for another may have taken its place. */
+    /** The engine's API versions. Queried again after an outage, because the engine may have been replaced. */
     private volatile Optional<Offer> offered = Optional.empty();
 
-    /** What the engine says of itself, as long as it was not away since. */
+    /** The engine's {@code /info} response, cached until an outage. */
     private volatile Optional<JsonNode> info = Optional.empty();
 
     private volatile boolean closed;
 
-    /** The versions of the API that an engine speaks. */
+    /** The range of API versions that an engine supports. */
     private record Offer(ApiVersion oldest, ApiVersion newest) {}
 
     EngineHttp(URI address) {
         this(address, EngineLimits.CONNECTIONS);
     }
 
-    /** {@code connections}: at one time; a further call waits until one is free. */
+    /** {@code connections} limits concurrent connections; further calls wait for a free connection. */
     EngineHttp(URI address, int connections) {
         this.engine = address;
         this.address = address.toString();
@@ -65,7 +65,7 @@ final class EngineHttp implements AutoCloseable {
         return engine;
     }
 
-    /** The same; empty where there is no such thing. */
+    /** Like {@link #call}, but returns empty if the object does not exist. */
     Optional<JsonNode> find(EngineCall call) throws RuntimeFailure {
         try {
             return Optional.of(call(call));
@@ -77,12 +77,14 @@ final class EngineHttp implements AutoCloseable {
         }
     }
 
-    /** The answer's JSON; missing when it has no body. */
+    /** Returns the JSON response, or a missing node if it has no body. */
     JsonNode call(EngineCall call) throws RuntimeFailure {
         return call.limit().isZero() ? answer(call) : inTime(call);
     }
 
-    /** The engine's socket knows no timeout: a call that takes too long is given up from outside. */
+    /**
+     * The engine's socket has no timeout, so the call runs on another thread that is abandoned if it takes too long.
+     */
     private JsonNode inTime(EngineCall call) throws RuntimeFailure {
         var answer = new FutureTask<>(() -> answer(call));
         var thread = Thread.ofVirtual().name("engine-call").start(answer);
@@ -99,7 +101,7 @@ final class EngineHttp implements AutoCloseable {
             throw RuntimeFailure.unreachable(
                     address,
                     new IOException(
-                            "no answer to " + call + " within " + call.limit().toSeconds() + " s", late));
+                            "no response to " + call + " within " + call.limit().toSeconds() + " s", late));
         } catch (InterruptedException interrupted) {
             thread.interrupt();
             Thread.currentThread().interrupt();
@@ -116,7 +118,7 @@ final class EngineHttp implements AutoCloseable {
         }
     }
 
-    /** An answer that goes on: the caller reads and closes it. Refusals are thrown here. */
+    /** Opens a streaming response, which the caller must close. Throws on an error status. */
     Response open(EngineCall call) throws RuntimeFailure {
         var version = speak(call);
         var response = execute(request(call, call.target(version)));
@@ -137,20 +139,19 @@ final class EngineHttp implements AutoCloseable {
         return request.build();
     }
 
-    /** The version in which the engine is told this. */
+    /** Returns the API version to use for this call. */
     ApiVersion speak(EngineCall call) throws RuntimeFailure {
         var offer = offer();
         var engine = offer.newest;
         if (engine.compareTo(call.least()) < 0) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "this needs version " + call.least() + " of the engine's API; the engine at " + address + " has "
-                            + engine);
+                    "Docker Engine API version " + call.least() + " is required, but the engine at " + address + " supports only " + engine);
         }
         return ApiVersion.OURS.orNewer(call.least()).orNewer(offer.oldest).orOlder(engine);
     }
 
-    /** The newest version that the engine offers. */
+    /** The newest API version that the engine supports. */
     ApiVersion apiVersion() throws RuntimeFailure {
         return offer().newest;
     }
@@ -160,7 +161,7 @@ final class EngineHttp implements AutoCloseable {
         return version.compareTo(offer.oldest) >= 0 && version.compareTo(offer.newest) <= 0;
     }
 
-    /** What the engine says of itself; not its counts, which may be old. */
+    /** Returns the cached {@code /info} response. Its counters may be outdated. */
     JsonNode info() throws RuntimeFailure {
         var known = info;
         if (known.isPresent()) {
@@ -195,11 +196,11 @@ final class EngineHttp implements AutoCloseable {
         } catch (UncheckedIOException | CancellationException failure) {
             throw lost(failure);
         } catch (RuntimeException failure) {
-            // The transport wraps what went wrong on the wire; everything else is a mistake of ours.
+            // The transport wraps I/O errors. Anything else is a bug.
             if (failure.getCause() instanceof IOException) {
                 throw lost(failure.getCause());
             }
-            // A call that the end of the daemon overtook finds its connections gone, in words of the library's own.
+            // During shutdown, the library throws its own exceptions because the connection pool is closed.
             if (closed) {
                 throw lost(failure);
             }
@@ -209,7 +210,7 @@ final class EngineHttp implements AutoCloseable {
 
     RuntimeFailure lost(Throwable failure) {
         forget();
-        // What breaks while JSON is read comes wrapped by its reader.
+        // Jackson wraps I/O errors that occur while parsing.
         var cause = failure instanceof JacksonIOException ? failure.getCause() : null;
         return RuntimeFailure.unreachable(address, cause == null ? failure : cause);
     }
@@ -235,13 +236,13 @@ final class EngineHttp implements AutoCloseable {
         }
     }
 
-    /** What the body of an error says. */
+    /** Extracts the message from an error response body. */
     static String message(String body, int status) {
         var text = body.strip();
         try {
             var message =
                     text.startsWith("{") ? JSON.readTree(text).path("message").asString("") : text;
-            return message.isEmpty() ? "the engine answers " + status : message;
+            return message.isEmpty() ? "the engine returned HTTP status " + status : message;
         } catch (JacksonException cut) {
             return text;
         }

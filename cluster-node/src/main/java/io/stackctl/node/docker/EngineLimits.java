@@ -2,49 +2,49 @@ package io.stackctl.node.docker;
 
 import java.time.Duration;
 
-/** Bounds of the calls to the engine. */
+/** Limits for calls to the engine. */
 public final class EngineLimits {
     private EngineLimits() {}
 
-    /** Images fetched at one time. */
+    /** The maximum number of concurrent image pulls. */
     public static final int PULLS_IN_FLIGHT = 3;
 
-    /** Bytes of all secrets and configs of a node. */
+    /** The maximum total size of a node's secrets and configs, in bytes. */
     public static final long SECRET_FILES_BYTES = 512L << 20;
 
-    /** How long a mount command may take. */
+    /** The timeout for a mount command. */
     public static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Connections to the engine: one for each call under way, each open stream of events or logs. */
+    /** The maximum number of engine connections. Each call in flight and each event or log stream uses one. */
     public static final int CONNECTIONS = 256;
 
-    /** Connections for clients that follow what happens on the engine: as many as its API has room for. */
+    /** The maximum number of connections for clients that follow engine events, matching the API's capacity. */
     public static final int FOLLOWERS = 2_048;
 
-    /** How long a connect to the engine's socket may take. */
+    /** The timeout for connecting to the engine's socket. */
     public static final Duration CONNECT = Duration.ofSeconds(5);
 
-    /** How long the engine may take for one call; a slow disk can make a container take long. */
+    /** The timeout for one engine call. Container operations can be slow on a slow disk. */
     public static final Duration CALL = Duration.ofMinutes(2);
 
-    /** Bytes of an engine's error that are read. */
+    /** The maximum number of bytes read from an error response. */
     public static final int ERROR_BYTES = 64 * 1024;
 
-    /** Bytes that are taken at once of a command's output. */
+    /** The read size for a command's output, in bytes. */
     static final int STREAM_BYTES = 32 << 10;
 
-    /** Bytes of the head of an answer. */
+    /** The maximum size of the response headers, in bytes. */
     static final int HEAD_BYTES = 16 << 10;
 
-    /** How long an engine may take to tell with what a command ended that has closed its output, */
+    /** How long to wait for the exit code of a command that has closed its output. */
     static final Duration EXIT_CODE = Duration.ofSeconds(10);
 
-    /** and how often it is asked. */
+    /** The poll interval for the exit code. */
     static final Duration EXIT_CODE_LOOK = Duration.ofMillis(20);
 
-    /** Links in a container that are followed to what is behind them. */
+    /** The maximum number of symbolic links followed in a container. */
     static final int LINKS = 16;
 
-    /** How long an engine may take to describe itself before the node says that it has none. */
+    /** The timeout for the engine's {@code /info} call, after which the node reports that it has no engine. */
     public static final Duration DESCRIBE = Duration.ofSeconds(10);
 }

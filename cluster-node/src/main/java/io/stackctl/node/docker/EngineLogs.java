@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A container's output, line by line, however long lines are. */
+/** Reads a container's logs line by line, for lines of any length. */
 final class EngineLogs implements LogStream {
     private final EngineHttp http;
     private final Response response;
@@ -62,7 +62,7 @@ final class EngineLogs implements LogStream {
         lines.add(piece.get());
     }
 
-    /** The time of the first piece; waits for it. */
+    /** Waits for the first chunk and returns its timestamp. */
     OptionalLong begin() throws RuntimeFailure {
         if (count == 0 && !over) {
             read();
@@ -70,12 +70,12 @@ final class EngineLogs implements LogStream {
         return begin;
     }
 
-    /** Pieces that were read. */
+    /** The number of chunks read. */
     long count() {
         return count;
     }
 
-    /** The next so many lines are passed over. */
+    /** Skips the next {@code number} lines. */
     void skip(long number) {
         unwanted = number;
     }

@@ -17,22 +17,22 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The cluster's networks on one engine. It knows most by their ids, and those that containers may join without being tasks by the name that the
- * cluster has for them: by that people ask for them.
+ * Creates and removes the cluster's networks on one engine. Most are named by their ID in the engine. Attachable
+ * networks use their cluster name, because users refer to them by it.
  */
 final class EngineNetworks {
     private static final Logger LOG = LoggerFactory.getLogger(EngineNetworks.class);
 
-    /** What engines say of a subnet that another network has, without naming it. */
+    /** The engine's error for an overlapping subnet, which does not name the other network. */
     private static final String OVERLAP = "overlaps with other one on this address space";
 
-    /** And of a network that they do not remove. */
+    /** The engine's error for a network that is in use. */
     private static final String IN_USE = "has active endpoints";
 
     private final EngineHttp http;
     private final Owner owner;
 
-    /** Id to the engine's name, where that is another. */
+    /** Maps a network ID to its name in the engine, if the two differ. */
     private final Map<String, String> names = new ConcurrentHashMap<>();
 
     private final Map<NetworkId, GatewayRank> ranks = new ConcurrentHashMap<>();
@@ -56,7 +56,7 @@ final class EngineNetworks {
         if (there.isPresent()) {
             var known = there.get();
             boolean whole = NetworkRequest.fits(known, network) && isNamed(known, network);
-            // One that only lacks what others need to join it is made anew when no container is on it.
+            // A network that only lacks the settings for being attachable is recreated once no container uses it.
             if (whole || (NetworkRequest.fitsTasks(known, network) && isUsed(known))) {
                 ipv6.note(network, NetworkRequest.hasIpv6(known, network));
                 ranks.put(network.id(), GatewayRank.read(known));
@@ -79,14 +79,14 @@ final class EngineNetworks {
             make(network.withoutIpv6());
             ipv6.refuse(network, failure.text());
             LOG.warn(
-                    "containers here have no IPv6 address on network {}: {}",
+                    "containers on this node get no IPv6 address on network {}: {}",
                     network.spec().name(),
                     failure.text());
         }
         ipv6.note(network, true);
     }
 
-    /** Why containers here have no IPv6 addresses on networks that have some. */
+    /** Returns why local containers get no IPv6 addresses on IPv6 networks. */
     Optional<String> ipv6Obstacle() {
         return ipv6.first();
     }
@@ -101,7 +101,7 @@ final class EngineNetworks {
                 : network.id().value();
     }
 
-    /** Whether it has the right name, or none better can be had. */
+    /** Returns whether the network has the wanted name, or another network already has that name. */
     private boolean isNamed(JsonNode there, NetworkAssignment network) throws RuntimeFailure {
         var wanted = wantedName(network);
         return there.path("Name").asString("").equals(wanted)
@@ -110,7 +110,7 @@ final class EngineNetworks {
                         .anyMatch(other -> other.path("Name").asString("").equals(wanted));
     }
 
-    /** Names match in part as well. */
+    /** The name filter also matches substrings. */
     private JsonNode filtered(String filter, String value) throws RuntimeFailure {
         var filters = ContainerRequest.object();
         filters.putArray(filter).add(value);
@@ -126,7 +126,7 @@ final class EngineNetworks {
             if (failure.kind() != Kind.CONFLICT || name.equals(id)) {
                 throw failure;
             }
-            LOG.warn("only tasks can be on network {} here: the engine of this machine has another of that name", name);
+            LOG.warn("only tasks can attach to network {} on this node: the local Docker Engine already has " + "another network with that name", name);
             make(network, id);
         }
     }
@@ -142,7 +142,7 @@ final class EngineNetworks {
         } catch (RuntimeFailure failure) {
             if (failure.text().contains(OVERLAP)) {
                 var user = HiddenNetworks.of(http).userOf(network.subnet());
-                refuseUsed(network, network.subnet().toString(), user.map(other -> "the engine's network " + other));
+                refuseUsed(network, network.subnet().toString(), user.map(other -> "Docker network " + other));
             }
             throw failure;
         }
@@ -157,7 +157,7 @@ final class EngineNetworks {
         }
     }
 
-    /** The engine's words about it, whatever name it has there. */
+    /** Returns the engine's description of the network, regardless of its name in the engine. */
     private Optional<JsonNode> find(String id) throws RuntimeFailure {
         var found = filtered("label", Labels.NETWORK + "=" + id);
         if (found.isEmpty()) {
@@ -167,7 +167,7 @@ final class EngineNetworks {
         return Optional.of(found.path(0));
     }
 
-    /** Also by containers that do not run: they would not start without it. */
+    /** Includes stopped containers, which could not start without the network. */
     private boolean isUsed(JsonNode network) throws RuntimeFailure {
         var filters = ContainerRequest.object();
         filters.putArray("network").add(network.path("Id").asString(""));
@@ -176,8 +176,8 @@ final class EngineNetworks {
     }
 
     /**
-     * Makes room for the network as it is wanted. What another node of the cluster runs on this engine is not ours to end: it may
-     * be this machine before it joined anew, or a neighbour.
+     * Removes the existing network so that it can be recreated. Containers of another node on this engine are left
+     * alone. That node may be this host before it rejoined, or another daemon that shares the engine.
      */
     private void clear(JsonNode there, NetworkAssignment network) throws RuntimeFailure {
         try {
@@ -191,14 +191,11 @@ final class EngineNetworks {
             }
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "containers of node " + other + " still use network "
-                            + network.spec().name()
-                            + " on this machine; if it was that node before, remove them:"
-                            + " docker rm -f $(docker ps -aq --filter label=" + Labels.NODE + "=" + other + ")");
+                    "containers of node " + other + " still use network " + network.spec().name() + " on this host; if this host used to be that node, remove them: docker rm -f $(docker ps -aq " + "--filter label=" + Labels.NODE + "=" + other + ")");
         }
     }
 
-    /** The engine may have been restarted since it kept them. */
+    /** Tries to remove the stuck networks first, because the engine may have been restarted since. */
     private void refuseStuck(NetworkAssignment network) throws RuntimeFailure {
         for (var id : stuck.ids()) {
             try {
@@ -212,15 +209,11 @@ final class EngineNetworks {
         if (stuck.overlap(network.subnet())) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "the subnet " + network.subnet() + " of network "
-                            + network.spec().name()
-                            + " is that of an earlier network, which the Docker Engine of this machine does not remove"
-                            + " although no container is on it; restart the engine, or remove the network and make it"
-                            + " anew with another subnet");
+                    "subnet " + network.subnet() + " of network " + network.spec().name() + " is still held by an old network that the Docker Engine on this host refuses to remove " + "although no container uses it; restart the engine, or recreate the network with another " + "subnet");
         }
     }
 
-    /** Of networks that are nobody's any more, and that the engine keeps. */
+    /** Returns the subnets of unused networks that the engine refuses to remove. */
     List<Subnet> stuckSubnets() {
         return stuck.subnets();
     }
@@ -239,15 +232,11 @@ final class EngineNetworks {
         if (user.isPresent()) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "the subnet " + subnet + " of network "
-                            + network.spec().name()
-                            + " is in use on this machine (" + user.get()
-                            + "); remove what is left over there (docker network prune), give the network another subnet,"
-                            + " or the cluster another --default-addr-pool");
+                    "subnet " + subnet + " of network " + network.spec().name() + " is in use on this host (" + user.get() + "); remove leftover networks (docker network prune), give the network another subnet, or use " + "another --default-addr-pool for the cluster");
         }
     }
 
-    /** One that is not wanted any more. */
+    /** Removes a network that is no longer wanted. */
     void remove(String id) throws RuntimeFailure {
         try {
             delete(id);
@@ -271,7 +260,7 @@ final class EngineNetworks {
                 stuck.forget(id);
                 return;
             }
-            // Engines tell of a network in use with the code of a forbidden request.
+            // The engine reports a network in use as 403 Forbidden.
             throw failure.kind() == Kind.REFUSED ? new RuntimeFailure(Kind.CONFLICT, failure.text()) : failure;
         }
     }
@@ -283,7 +272,7 @@ final class EngineNetworks {
         }
     }
 
-    /** Ids of those that are the owner's. */
+    /** Returns the IDs of the owned networks. */
     List<String> list() throws RuntimeFailure {
         var ids = new ArrayList<String>();
         var filters = Labels.filter(ContainerRequest.object(), owner);
@@ -297,7 +286,7 @@ final class EngineNetworks {
         return ids;
     }
 
-    /** The same place in the engine's words. */
+    /** Translates network IDs to their names in the engine. */
     Networking name(Networking ordered) {
         return switch (ordered) {
             case Networking.Own(var endpoints) ->
@@ -313,7 +302,7 @@ final class EngineNetworks {
         };
     }
 
-    /** Containers that run on networks that may be joined, and are no tasks. */
+    /** Returns the running containers on attachable networks that are not tasks. */
     List<JoinedContainer> joined() throws RuntimeFailure {
         if (names.isEmpty()) {
             return List.of();

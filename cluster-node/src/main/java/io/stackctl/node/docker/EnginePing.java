@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What the engine says of itself beside its answer to a ping, which clients send before everything else. It is kept as long as one connection
- * lives that was there before: another engine may take the place of one that goes.
+ * Caches the headers of the engine's ping response, which clients request before anything else. The cache is valid
+ * while a connection opened before the ping stays alive, because a stopped engine may be replaced by a different one.
  */
 final class EnginePing {
-    /** Of one message, not of the engine. */
+    /** Headers that describe one response rather than the engine. */
     private static final Set<String> PASSING = Set.of("connection", "content-length", "date", "transfer-encoding");
 
-    /** Events that there are none of: the engine answers at once, and then says nothing until it ends. */
+    /** A filter that matches no events, so the connection stays idle until the engine stops. */
     private static final String NO_EVENTS = "{\"type\":[\"none\"]}";
 
     private final EngineHttp http;
@@ -50,10 +50,10 @@ final class EnginePing {
     private void forgetAfter(Response connection) {
         try (connection) {
             while (connection.getBody().read() >= 0) {
-                // Nothing that matters.
+                // Discard the data.
             }
         } catch (IOException gone) {
-            // As good as its end.
+            // Treat an error like the end of the stream.
         }
         synchronized (this) {
             known = Optional.empty();

@@ -14,13 +14,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * A running dockerd with its settings, for those that its API does not tell.
+ * A running dockerd process, used to read settings that its API does not expose.
  *
- * @param folder its own in {@code /proc}
- * @param file what its daemon.json says
+ * @param folder its directory in {@code /proc}
+ * @param file its parsed daemon.json
  */
 record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
-    /** By its data, for containers may run engines too, and the socket may be systemd's. */
+    /**
+     * Finds the process by its data root, because containers may also run engines and the socket may belong to systemd.
+     */
     static Optional<EngineProcess> find(Path processes, String dataRoot) {
         try (var all = Files.list(processes)) {
             return all.filter(EngineProcess::isEngine)
@@ -61,14 +63,14 @@ record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
         }
     }
 
-    /** Where we find what the process knows by that path. */
+    /** Resolves a path as the process sees it. */
     private static Path inside(Path folder, String path) {
         return folder.resolve((path.startsWith("/") ? "root" : "cwd/") + path);
     }
 
     private boolean keeps(String dataRoot) {
         var named = setting("--data-root", "data-root");
-        // With remapped users it tells a folder below the one that it was given.
+        // With userns-remap, the engine reports a subdirectory of the configured data root.
         var told = dataRoot.replaceFirst("/\\d+\\.\\d+$", "");
         try {
             return Files.isSameFile(
@@ -82,7 +84,7 @@ record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
         return isEngine(folder);
     }
 
-    /** An engine refuses to start with one setting in both places. */
+    /** Reads a setting from the flags or the file. The engine refuses to start if it is set in both. */
     List<String> setting(String flag, String key) {
         var given = flag(arguments, flag);
         var value = file.path(key);
@@ -104,7 +106,7 @@ record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
         return values;
     }
 
-    /** Its settings may hold the password of a proxy. */
+    /** Omits the settings, which may contain a proxy password. */
     @Override
     public String toString() {
         return "EngineProcess[" + folder + "]";

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** What the engine's account of itself says. */
+/** Parses the engine's {@code /info} response. */
 final class EngineReader {
     private EngineReader() {}
 
@@ -32,7 +32,10 @@ final class EngineReader {
                         .contains(info.path("Swarm").path("LocalNodeState").asString("")));
     }
 
-    /** Whether the engine confines containers in this way: {@code ["name=seccomp,profile=default", "name=selinux"]}. */
+    /**
+     * Returns whether the engine lists this security option, as in {@code ["name=seccomp,profile=default",
+     * "name=selinux"]}.
+     */
     static boolean confinedBy(JsonNode info, String way) {
         for (var option : info.path("SecurityOptions")) {
             if (List.of(option.asString("").split(",", -1)).contains("name=" + way)) {
@@ -61,7 +64,7 @@ final class EngineReader {
         return plugins;
     }
 
-    /** Counted kinds with their number; named ones count one each. */
+    /** Counts resources by kind. Discrete resources add their value; named resources count as one each. */
     private static SortedMap<String, Long> generic(JsonNode json) {
         var generic = new TreeMap<String, Long>();
         for (var resource : json) {

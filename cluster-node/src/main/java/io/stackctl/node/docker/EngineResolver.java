@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** How the engine would have its containers look up names: by its own {@code dns} settings, else by the host's. */
+/** Determines the DNS settings for containers: the engine's {@code dns} settings, or else the host's. */
 final class EngineResolver {
     private final Path root;
     private Optional<EngineProcess> process = Optional.empty();
     private volatile List<InetAddress> servers = List.of();
     private volatile ResolverDefaults own = ResolverDefaults.NONE;
 
-    /** {@code root}: of the machine's files. */
+    /** {@code root} is the root of the host's file system. */
     EngineResolver(Path root) {
         this.root = root;
     }
 
-    /** Reads the settings once in each life of the engine, as that does. {@code info}: what it says of itself. */
+    /** Reads the settings once per engine process, as the engine does. {@code info} is its {@code /info} response. */
     synchronized void look(JsonNode info) {
         var dataRoot = info.path("DockerRootDir").asString("");
         if (dataRoot.isEmpty() || process.filter(EngineProcess::runs).isPresent()) {
@@ -44,7 +44,7 @@ final class EngineResolver {
         }
     }
 
-    /** The engine's own alone. */
+    /** Returns only the servers configured in the engine. */
     List<InetAddress> servers() {
         return servers;
     }

@@ -13,10 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /*
- * Why not docker-java's transport, as for all else: it cannot end the way in while the way out stays open, and a command such as cat
- * waits for that end.
+ * docker-java's transport is not used here, because it cannot close the input while the output stays open, and a
+ * command such as cat waits for EOF.
  */
-/** A connection to the engine that carries plain bytes both ways once the engine has agreed to it. */
+/** A connection to the engine that carries raw bytes in both directions once the engine has accepted the request. */
 final class EngineStream implements AutoCloseable {
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *(\\d{1,9})");
 
@@ -28,7 +28,7 @@ final class EngineStream implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** {@code target}: path and query; {@code body}: JSON, or nothing. */
+    /** {@code target} is the path and query; {@code body} is JSON or empty. */
     static EngineStream open(URI engine, String target, String body) throws IOException, RuntimeFailure {
         byte[] content = body.getBytes(StandardCharsets.UTF_8);
         var head = "POST " + target + " HTTP/1.1\r\nHost: docker\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n"
@@ -36,7 +36,10 @@ final class EngineStream implements AutoCloseable {
         return open(engine, head, content);
     }
 
-    /** To which a body is sent in chunks. The engine agrees before the first, so a refusal costs nothing; then it answers the whole. */
+    /**
+     * Starts a chunked upload. The engine accepts or rejects the request before the first chunk, and sends its final
+     * response after the last.
+     */
     static EngineStream upload(URI engine, String target) throws IOException, RuntimeFailure {
         var head = "PUT " + target + " HTTP/1.1\r\nHost: docker\r\nExpect: 100-continue\r\n"
                 + "Content-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n\r\n";
@@ -62,20 +65,20 @@ final class EngineStream implements AutoCloseable {
         }
     }
 
-    /** A part of the body; an empty one is the last. */
+    /** Writes one chunk of the body. An empty chunk ends the body. */
     void writeChunk(byte[] bytes) throws IOException {
         write((Integer.toHexString(bytes.length) + "\r\n").getBytes(StandardCharsets.US_ASCII));
         write(bytes);
         write("\r\n".getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Reads the head of an answer, and all of one that refuses. */
+    /** Reads the response headers, and throws with the response body if the status is an error. */
     void requireAgreement() throws IOException, RuntimeFailure {
         var head = new ByteArrayOutputStream();
         while (!head.toString(StandardCharsets.ISO_8859_1).endsWith("\r\n\r\n")) {
             int next = read();
             if (next < 0 || head.size() > EngineLimits.HEAD_BYTES) {
-                throw new IOException("the engine's answer has no end of its head");
+                throw new IOException("the engine's response headers are incomplete or too long");
             }
             head.write(next);
         }
@@ -97,12 +100,12 @@ final class EngineStream implements AutoCloseable {
                 EngineHttp.kind(code), EngineHttp.message(message.toString(StandardCharsets.UTF_8), code));
     }
 
-    /** The next byte; -1 at the end. */
+    /** Returns the next byte, or -1 at the end. */
     int read() throws IOException {
         return fill() ? Byte.toUnsignedInt(arrived.get()) : -1;
     }
 
-    /** What has arrived, at most so many bytes; waits for the first; none at the end. */
+    /** Reads up to {@code most} bytes, blocking until one is available. Returns no bytes at the end. */
     byte[] read(int most) throws IOException {
         if (most == 0 || !fill()) {
             return new byte[0];
@@ -129,7 +132,7 @@ final class EngineStream implements AutoCloseable {
         }
     }
 
-    /** The engine's side reads to its end; what it sends still comes. */
+    /** Sends EOF to the engine. Its output can still be read. */
     void endOutput() throws IOException {
         channel.shutdownOutput();
     }
@@ -139,7 +142,7 @@ final class EngineStream implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException _) {
-            // Nobody uses it any more.
+            // The connection is no longer in use.
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.stackctl.node.docker;
 
 /**
- * What a request has to know of the engine that it is for.
+ * The engine properties that affect how a request is built.
  *
- * @param api the version in which it is spoken to
- * @param labels whether SELinux keeps containers from files without a label of theirs
+ * @param api the negotiated API version
+ * @param labels whether SELinux denies containers access to files without their label
  */
 record EngineTraits(ApiVersion api, boolean labels) {}

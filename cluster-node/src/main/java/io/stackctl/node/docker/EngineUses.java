@@ -2,7 +2,7 @@ package io.stackctl.node.docker;
 
 import java.util.Optional;
 
-/** What an engine does with a container. */
+/** Implements {@link ContainerUses} with the Docker Engine API. */
 record EngineUses(EngineHttp http, String container) implements ContainerUses {
     @Override
     public ContainerCommand exec(ContainerCommand.Order order) throws RuntimeFailure {

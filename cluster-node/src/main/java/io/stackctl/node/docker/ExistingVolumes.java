@@ -7,14 +7,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** Named volumes that an engine had before a container asked for them: it takes them as they are, and says nothing of it. */
+/**
+ * Warns about existing named volumes whose options differ from the spec. The engine silently uses such volumes as they
+ * are.
+ */
 final class ExistingVolumes {
-    /** Engines add it to the names of plugins that were given without one. */
+    /** The tag that the engine appends to a plugin name without a tag. */
     private static final String LATEST = ":latest";
 
     private ExistingVolumes() {}
 
-    /** Those that were made otherwise than the spec says. */
+    /** Returns a warning for each volume that was created with different options than the spec's. */
     static List<String> warnings(EngineHttp http, List<MountSpec> mounts) {
         var warnings = new ArrayList<String>();
         for (var mount : mounts) {
@@ -27,7 +30,7 @@ final class ExistingVolumes {
         return warnings;
     }
 
-    /** A driver that does not answer shows itself when the container starts. */
+    /** Ignores errors: an unresponsive driver is reported when the container starts. */
     private static Optional<JsonNode> found(EngineHttp http, String name) {
         try {
             return Optional.of(http.call(EngineCall.get("volumes", name)));
@@ -47,9 +50,7 @@ final class ExistingVolumes {
         var differences = new MountSpec.Driver(plain(said.name()), said.options()).differences(made);
         return differences.isEmpty()
                 ? Optional.empty()
-                : Optional.of("volume " + wanted.name().orElseThrow()
-                        + " exists with other options than the service's (" + String.join(", ", differences)
-                        + "), and Docker keeps it as it is");
+                : Optional.of("volume " + wanted.name().orElseThrow() + " already exists with different options than the service specifies (" + String.join(", ", differences) + "); Docker uses the existing volume unchanged");
     }
 
     private static String plain(String driver) {

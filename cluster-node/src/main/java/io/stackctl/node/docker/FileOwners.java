@@ -9,28 +9,29 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Who owns a file of the node that a container is to see as its own user's. An engine with {@code --userns-remap} runs
- * containers in a user namespace: their user 0 is another one of the node, and so on.
+ * Maps container user and group IDs to the host IDs that must own a container's files. With {@code --userns-remap},
+ * containers run in a user namespace in which ID 0 is a different ID on the host.
  */
 public record FileOwners(Range users, Range groups) {
     private static final int ALL = -1;
 
-    /** The engine's users are the node's. */
+    /** The identity mapping, for an engine without user namespaces. */
     public static final FileOwners SAME = new FileOwners(new Range(0, ALL), new Range(0, ALL));
 
-    /** Such an engine names its data folder after the node's user and group that are the containers' root. */
+    /** With userns-remap, the data directory is named after the host user and group of the containers' root. */
     private static final Pattern ROOT = Pattern.compile(".*/(\\d+)\\.(\\d+)/?");
 
-    /** How many users a namespace has where nothing else is written down. */
+    /** The default number of IDs in a user namespace. */
     private static final int USUAL = 65_536;
 
-    /** Ids of the node that stand for the containers' ids from 0 on; {@code count} is negative when all do. */
+    /** The host IDs that container IDs from 0 map to. {@code count} is negative for the identity mapping. */
     public record Range(int first, int count) {}
 
     /**
-     * What the engine's account of itself says.
+     * Derives the mapping from the engine's {@code /info} response.
      *
-     * @param users the lines of {@code /etc/subuid}: {@code name:first:count}; {@code groups} those of {@code /etc/subgid}
+     * @param users the lines of {@code /etc/subuid}, as {@code name:first:count}; {@code groups} are those of {@code
+     *     /etc/subgid}
      */
     static FileOwners read(JsonNode info, List<String> users, List<String> groups) throws RuntimeFailure {
         if (!EngineReader.confinedBy(info, "userns")) {
@@ -40,8 +41,7 @@ public record FileOwners(Range users, Range groups) {
         if (!root.matches()) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "the engine runs containers in a user namespace and does not say which (--userns-remap), so secrets and"
-                            + " configs would belong to nobody there; give the service userns_mode: host");
+                    "cannot set the owner of secrets and configs: the engine uses --userns-remap, but its ID " + "mapping cannot be determined; set userns_mode: host on the service");
         }
         return new FileOwners(range(root.group(1), users), range(root.group(2), groups));
     }
@@ -56,7 +56,10 @@ public record FileOwners(Range users, Range groups) {
         return new Range(Integer.parseUnsignedInt(first), count);
     }
 
-    /** The same files with their owners on the node. What is no number stays, to be refused where the file is made. */
+    /**
+     * Returns the files with their owners mapped to host IDs. Non-numeric IDs are left as they are and rejected when
+     * the file is created.
+     */
     public List<AssignedFile> of(List<AssignedFile> files) throws RuntimeFailure {
         if (equals(SAME)) {
             return files;
@@ -85,9 +88,7 @@ public record FileOwners(Range users, Range groups) {
         if (inside >= range.count) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "the " + what + " " + id + " of " + file
-                            + " is none on this node: its engine runs containers in a user"
-                            + " namespace (--userns-remap) with " + range.count + " of them");
+                    what + " " + id + " of " + file + " is out of range on this node: its engine runs containers in a user namespace " + "(--userns-remap) with only " + range.count + " IDs");
         }
         return Long.toString(Integer.toUnsignedLong(range.first) + inside);
     }

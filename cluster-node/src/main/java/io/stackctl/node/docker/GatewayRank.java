@@ -5,22 +5,22 @@ import java.util.Comparator;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What an engine looks at when it gives a container on several networks its default route: the least of them gets it.
+ * The order in which the engine picks the default route for a container on several networks. The lowest rank wins.
  *
- * @param name the engine's for the network
+ * @param name the network's name in the engine
  */
 public record GatewayRank(boolean internal, boolean ipv6, String name) implements Comparable<GatewayRank> {
     private static final Comparator<GatewayRank> ORDER = Comparator.comparing(GatewayRank::internal)
             .thenComparing(rank -> !rank.ipv6())
             .thenComparing(GatewayRank::name);
 
-    /** Of one that the engine has as it is wanted. */
+    /** Returns the rank that the network has if it is created as specified. */
     public static GatewayRank expected(NetworkAssignment network) {
         return new GatewayRank(
                 network.spec().internal(), network.ipv6().isPresent(), EngineNetworks.wantedName(network));
     }
 
-    /** {@code network}: in the engine's words. */
+    /** {@code network} is the engine's JSON for the network. */
     static GatewayRank read(JsonNode network) {
         return new GatewayRank(
                 network.path("Internal").asBoolean(false),

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The engine's networks that show on no network card of the machine, such as those of a Docker swarm. */
+/** The engine's networks that are not visible as host interfaces, such as swarm mode networks. */
 record HiddenNetworks(List<Hidden> networks) {
     record Hidden(String name, Subnet subnet) {}
 
@@ -19,7 +19,7 @@ record HiddenNetworks(List<Hidden> networks) {
                 .toList());
     }
 
-    /** {@code network}: in the engine's words. */
+    /** {@code network} is the engine's JSON for the network. */
     static Stream<Subnet> subnetsOf(JsonNode network) {
         return network.path("IPAM")
                 .path("Config")
@@ -31,7 +31,7 @@ record HiddenNetworks(List<Hidden> networks) {
         return networks.stream().map(Hidden::subnet).toList();
     }
 
-    /** The name of one that has addresses of this subnet. */
+    /** Returns the name of a network that overlaps this subnet. */
     Optional<String> userOf(Subnet subnet) {
         return networks.stream()
                 .filter(network -> network.subnet().overlaps(subnet))

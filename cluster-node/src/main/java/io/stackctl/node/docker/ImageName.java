@@ -3,14 +3,14 @@ package io.stackctl.node.docker;
 import java.util.regex.Pattern;
 
 /**
- * An image's name as the engine wants it for a fetch.
+ * An image reference, split as the engine's pull request expects it.
  *
- * @param version tag, or digest where there is one: it says more
+ * @param version the digest if there is one, otherwise the tag
  */
 record ImageName(String repository, String version) {
     private static final Pattern ID = Pattern.compile("(?:sha256:)?[0-9a-f]{64}");
 
-    /** Whether it is no name, but the id of an image that a node has: no registry knows it. */
+    /** Returns whether the reference is a local image ID, which no registry knows. */
     static boolean isId(String reference) {
         return ID.matcher(reference).matches();
     }

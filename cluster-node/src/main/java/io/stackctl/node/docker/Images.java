@@ -9,8 +9,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Fetches images that are not there. Tasks that want the same image share one fetch, which goes on when the task that
- * asked first is stopped: the next attempt will want it again.
+ * Pulls missing images. Tasks that need the same image share one pull, which continues if the first task is stopped,
+ * because its replacement will need the image too.
  */
 public final class Images {
     private final ContainerRuntime runtime;
@@ -18,7 +18,7 @@ public final class Images {
     private final AtomicLong names = new AtomicLong();
     /** Guarded by itself. */
     private final Map<Wanted, Pull> running = new HashMap<>();
-    /** When registries were asked last for images that are there; guarded by {@link #running}. */
+    /** When the registry was last checked for each local image. Guarded by {@link #running}. */
     private final Map<String, Long> renewed = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
@@ -33,17 +33,17 @@ public final class Images {
     }
 
     /**
-     * Who has another login, or none, may be refused what others get.
+     * Identifies a pull. It includes the credentials, because they determine whether the pull is allowed.
      *
-     * @param there the node has an image of that name, and makes do with it
+     * @param there whether the node already has an image with this name to fall back on
      */
     private record Wanted(String reference, Optional<RegistryLogin> login, boolean there) {}
 
-    /** One fetch, shared by all who want the image. */
+    /** One pull, shared by all tasks that need the image. */
     public static final class Pull {
         private final CompletableFuture<Optional<RuntimeFailure>> end = new CompletableFuture<>();
 
-        /** Calls back on some thread when it has ended; at once if it has. */
+        /** Runs the callback on any thread when the pull ends, or immediately if it has ended. */
         public void whenDone(Runnable callback) {
             var _ = end.thenRun(callback);
         }
@@ -52,7 +52,7 @@ public final class Images {
             return end.isDone();
         }
 
-        /** Throws what went wrong, if it has ended and anything did. */
+        /** Throws the pull's error if it has failed. */
         public void check() throws RuntimeFailure {
             var failure = end.getNow(Optional.empty());
             if (failure.isPresent()) {
@@ -61,29 +61,30 @@ public final class Images {
         }
     }
 
-    /** The engine says that a name may lead to another image now. */
+    /** Records that an image name may now refer to another image. */
     public void renamed() {
         names.incrementAndGet();
     }
 
-    /** Another number whenever names may have changed. */
+    /** A counter that changes whenever image names may have changed. */
     public long names() {
         return names.get();
     }
 
-    /** Whether the image is there. */
+    /** Returns whether the image exists locally. */
     public boolean present(String reference) throws RuntimeFailure {
         return runtime.hasImage(reference);
     }
 
-    /** Starts to fetch the image, or joins the fetch that is under way. */
+    /** Starts pulling the image, or joins the pull in progress. */
     public Pull pull(String reference, Optional<RegistryLogin> login) {
         return begin(new Wanted(reference, login, false));
     }
 
     /**
-     * Looks whether the registry has another image under the name than the node, and fetches it then. Never fails: the node's
-     * own is good enough. Tasks that start one after the other share the answer for a while; empty when it is fresh.
+     * Pulls the image if the registry has a different one under this name. The pull never fails, because the local
+     * image is the fallback. Returns empty if the registry was checked recently, so that tasks started in sequence
+     * share one check.
      */
     public Optional<Pull> renew(String reference, Optional<RegistryLogin> login) {
         if (ImageName.isId(reference) || reference.contains("@")) {
@@ -128,7 +129,7 @@ public final class Images {
                     ? Optional.empty()
                     : Optional.of(new RuntimeFailure(wrong.kind(), told(wanted, wrong)));
         } catch (InterruptedException _) {
-            failure = Optional.of(new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the fetch was interrupted"));
+            failure = Optional.of(new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the image pull was interrupted"));
         } finally {
             synchronized (running) {
                 running.remove(wanted);

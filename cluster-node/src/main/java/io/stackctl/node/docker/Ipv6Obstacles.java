@@ -10,33 +10,32 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What keeps containers of this machine from having IPv6 addresses on networks that have some. Such a network is there all the same, with its
- * IPv4 addresses.
+ * Tracks why containers on this host cannot get IPv6 addresses on IPv6 networks. Such networks still work with IPv4.
  */
 final class Ipv6Obstacles {
-    /** From here on the path is the same in every network namespace, and its content is not. */
+    /** This path is the same in every network namespace, but its content is per namespace. */
     private static final Path SWITCHED_OFF = Path.of("/proc/sys/net/ipv6/conf/all/disable_ipv6");
 
     private final Path switchedOff;
 
-    /** By id of the network: what the engine said. It is not asked again before the daemon's next life. */
+    /** The engine's error by network ID. IPv6 is not retried until the daemon restarts. */
     private final Map<String, String> refused = new ConcurrentHashMap<>();
 
-    /** By id of the network: its name. It was made here without them, and containers are still on it. */
+    /** Names, by ID, of networks that were created here without IPv6 and still have containers. */
     private final Map<String, String> older = new ConcurrentHashMap<>();
 
     Ipv6Obstacles() {
         this(SWITCHED_OFF);
     }
 
-    /** {@code switchedOff}: where the kernel says whether it is. */
+    /** {@code switchedOff} is the kernel's {@code disable_ipv6} file. */
     Ipv6Obstacles(Path switchedOff) {
         this.switchedOff = switchedOff;
     }
 
-    /** The network as this machine can have it. */
+    /** Returns the network without IPv6 if this host cannot provide it. */
     NetworkAssignment possible(NetworkAssignment network) {
-        // Without a tunnel there is no firewall of the node's either, which keeps networks apart by IPv6.
+        // Without a tunnel there is no node firewall either, which is what isolates networks over IPv6.
         return network.ipv6().isPresent()
                         && (network.tunnel().isEmpty()
                                 || refused.containsKey(network.id().value())
@@ -49,9 +48,9 @@ final class Ipv6Obstacles {
         try {
             return Files.readString(switchedOff).strip().equals("0")
                     ? Optional.empty()
-                    : Optional.of("it is switched off: sysctl net.ipv6.conf.all.disable_ipv6 is 1");
+                    : Optional.of("IPv6 is disabled: sysctl net.ipv6.conf.all.disable_ipv6 is 1");
         } catch (IOException none) {
-            return Optional.of("its kernel has no IPv6");
+            return Optional.of("the kernel does not support IPv6");
         }
     }
 
@@ -59,7 +58,7 @@ final class Ipv6Obstacles {
         refused.put(network.id().value(), words);
     }
 
-    /** {@code has}: whether the network that is there has the IPv6 addresses that it should have. */
+    /** {@code has} is whether the existing network has the IPv6 subnet that it should have. */
     void note(NetworkAssignment network, boolean has) {
         if (has) {
             older.remove(network.id().value());
@@ -73,24 +72,23 @@ final class Ipv6Obstacles {
         older.remove(network);
     }
 
-    /** Whether containers can have IPv6 addresses on that network, if it has some. */
+    /** Returns whether containers can get IPv6 addresses on this network, if it has an IPv6 subnet. */
     boolean allow(String network) {
         return !refused.containsKey(network)
                 && !older.containsKey(network)
                 && ofMachine().isEmpty();
     }
 
-    /** The one to be removed first; empty when there is none. */
+    /** Returns the problem to fix first, if any. */
     Optional<String> first() {
         return ofMachine()
                 .or(() -> new TreeMap<>(refused)
-                        .values().stream().findFirst().map(words -> "its engine refuses IPv6 networks: " + words))
+                        .values().stream().findFirst().map(words -> "the Docker Engine rejects IPv6 networks: " + words))
                 .or(
                         () -> new TreeMap<>(older)
                                 .values().stream()
                                         .findFirst()
                                         .map(
-                                                name -> "containers are still on network " + name
-                                                        + ", which an earlier version made there: they end with the next update of their services"));
+                                                name -> "containers still use network " + name + ", which an earlier version created without IPv6; the next update of their services replaces them"));
     }
 }

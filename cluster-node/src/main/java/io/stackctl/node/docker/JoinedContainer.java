@@ -3,8 +3,8 @@ package io.stackctl.node.docker;
 import io.stackctl.cluster.AttachedContainer;
 
 /**
- * A container that is no task, on a network of ours.
+ * A standalone container that is attached to a cluster network.
  *
- * @param mac the hardware address that the engine gave it, which may be any
+ * @param mac the MAC address that the engine assigned, which may be arbitrary
  */
 public record JoinedContainer(AttachedContainer container, String mac) {}

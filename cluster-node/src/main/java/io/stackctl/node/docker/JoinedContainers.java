@@ -12,18 +12,18 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** Reads in the engine's words which containers have joined networks of ours by themselves. */
+/** Parses which cluster networks a standalone container is attached to. */
 final class JoinedContainers {
-    /** What a program can ask for; other names are left out. */
+    /** Matches valid DNS names. Other names are omitted. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9_]([a-z0-9_.-]{0,61}[a-z0-9_])?");
 
     private JoinedContainers() {}
 
     /**
-     * The places of one container.
+     * Returns the attachments of one container.
      *
-     * @param container as the engine describes it alone
-     * @param networks ours, by the names that the engine has for them; nothing for another
+     * @param container the engine's inspect response
+     * @param networks maps an engine network name to the cluster network; empty for other networks
      */
     static List<JoinedContainer> read(JsonNode container, Function<String, Optional<NetworkId>> networks) {
         var found = new ArrayList<JoinedContainer>();
@@ -40,7 +40,7 @@ final class JoinedContainers {
         return found;
     }
 
-    /** Its own, and those that it was given on the network: the service's, for one of a compose project. */
+    /** Returns the container's name, its network aliases (such as its Compose service name) and its hostname. */
     private static List<String> names(JsonNode container, JsonNode place) {
         var names = new ArrayList<String>();
         names.add(container.path("Name").asString("").replaceFirst("^/", ""));

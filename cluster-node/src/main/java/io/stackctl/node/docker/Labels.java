@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The labels that say whose a container or network is, and the names that go with them. */
+/** The ownership labels and names of containers and networks. */
 public final class Labels {
     public static final String CLUSTER = "io.stackctl.cluster";
     public static final String NODE = "io.stackctl.node";
@@ -18,13 +18,16 @@ public final class Labels {
 
     private Labels() {}
 
-    /** {@code <service>.<slot>.<task>}, or with the node in the slot's place; Docker's form. */
+    /** Returns {@code <service>.<slot>.<task>} as Docker does. A global task has the node ID in place of the slot. */
     public static String containerName(TaskAssignment task) {
         return TaskPlaceholders.containerName(
                 task.spec().name(), task.slot(), task.key().task());
     }
 
-    /** The service's own labels, those that tools for Docker look for, and ours; ours win. */
+    /**
+     * Returns the service's container labels, the labels that Docker tools expect, and stackctl's labels, which take
+     * precedence.
+     */
     public static SortedMap<String, String> of(TaskAssignment task, Owner owner) {
         var labels = new TreeMap<>(task.spec().container().labels());
         labels.put("com.docker.swarm.task", "");
@@ -47,7 +50,7 @@ public final class Labels {
         return labels;
     }
 
-    /** Adds to filters of a list that the objects are the owner's. */
+    /** Adds the owner's labels to the filters of a list request. */
     static String filter(ObjectNode filters, Owner owner) {
         filters.putArray("label")
                 .add(CLUSTER + "=" + owner.cluster().value())

@@ -10,29 +10,29 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The engine of this machine, for answers that tell of it and of the cluster at once. */
+/** Queries the local engine for Docker API responses that combine engine and cluster data. */
 public final class LocalEngine implements AutoCloseable {
     private final EngineHttp http;
-    /** Each follower holds a connection, which nothing else may have to wait for. */
+    /** A separate pool for event streams, so that their long-lived connections do not block other calls. */
     private final EngineHttp followers;
 
     private final EnginePing ping;
 
-    /** {@code address}: such as {@code unix:///var/run/docker.sock}. Nothing is asked of the engine yet. */
+    /** {@code address} is a URI such as {@code unix:///var/run/docker.sock}. Does not contact the engine. */
     public LocalEngine(URI address) {
         this.http = new EngineHttp(address);
         this.followers = new EngineHttp(address, EngineLimits.FOLLOWERS);
         this.ping = new EnginePing(http, followers);
     }
 
-    /** What the engine says of itself. */
+    /** Returns the engine's {@code /info} response. */
     public ObjectNode info() throws RuntimeFailure {
         return http.call(EngineCall.get("info").within(EngineLimits.DESCRIBE)) instanceof ObjectNode info
                 ? info
                 : EngineHttp.JSON.createObjectNode();
     }
 
-    /** The newest version of the API that it speaks; while it is away the one that each engine of ours does. */
+    /** Returns the engine's newest API version, or the oldest supported version while the engine is unreachable. */
     public String apiVersion() {
         try {
             return http.apiVersion().toString();
@@ -41,7 +41,10 @@ public final class LocalEngine implements AutoCloseable {
         }
     }
 
-    /** The headers of its answer to a ping, without those of one message alone; empty while it is away. */
+    /**
+     * Returns the headers of the engine's ping response, except per-response headers; empty while the engine is
+     * unreachable.
+     */
     public Map<String, String> pingHeaders() {
         try {
             return ping.headers();
@@ -55,9 +58,9 @@ public final class LocalEngine implements AutoCloseable {
     }
 
     /**
-     * Its networks without those that it has for the cluster's tasks.
+     * Returns the engine's networks, except those that back cluster networks.
      *
-     * @param filters as clients send them; empty for none
+     * @param filters the client's filters; empty for none
      */
     public List<JsonNode> networks(String filters) throws RuntimeFailure {
         var call = EngineCall.get("networks").within(EngineLimits.DESCRIBE);
@@ -71,9 +74,9 @@ public final class LocalEngine implements AutoCloseable {
     }
 
     /**
-     * The address at which this node answers names on one of the engine's networks; empty when it is none of the cluster's.
+     * Returns the address of the node's DNS server on an engine network; empty if it is not a cluster network.
      *
-     * @param network its name or id
+     * @param network the network's name or ID
      */
     public Optional<String> resolver(String network) throws RuntimeFailure {
         return http.find(EngineCall.get("networks", network).within(EngineLimits.DESCRIBE))
@@ -86,7 +89,7 @@ public final class LocalEngine implements AutoCloseable {
                         .findFirst());
     }
 
-    /** Parameters as clients send them; empty ones are not given. */
+    /** Opens the event stream with the client's parameters. Empty parameters are omitted. */
     public LocalEvents events(String since, String until, String filters) throws RuntimeFailure {
         var call = EngineCall.get("events").within(Duration.ZERO);
         call = since.isEmpty() ? call : call.with("since", since);

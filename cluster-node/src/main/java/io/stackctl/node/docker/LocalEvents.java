@@ -6,7 +6,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MappingIterator;
 
-/** What happens on an engine, as it tells it. */
+/** The engine's raw event stream. */
 public final class LocalEvents implements AutoCloseable {
     private final EngineHttp http;
     private final Response response;
@@ -18,7 +18,7 @@ public final class LocalEvents implements AutoCloseable {
         this.response = response;
     }
 
-    /** The next event as JSON on one line; empty after the last. */
+    /** Returns the next event as one line of JSON; empty at the end of the stream. */
     public Optional<String> next() throws RuntimeFailure {
         try {
             var values = objects.isPresent()

@@ -5,10 +5,10 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a node has under an image's name.
+ * An image that is present on the node.
  *
- * @param id another one for each content
- * @param digests by which registries know it, such as {@code sha256:9f...}; none of an image that was built here
+ * @param id the content-addressed image ID
+ * @param digests its registry digests, such as {@code sha256:9f...}; empty for a locally built image
  */
 public record LocalImage(String id, List<String> digests) {
     public LocalImage {

@@ -10,10 +10,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Puts lines together again from the pieces that an engine keeps. Both streams of a container may be in the middle of one. */
+/** Reassembles log lines from the engine's chunks. Stdout and stderr may each have an incomplete line. */
 final class LogLines {
-    /** Stands at the end of a line that was cut. */
-    static final String CUT = " [cut: this line is too long, it goes on in the next]";
+    /** Appended to a line that was split. */
+    static final String CUT = " [line too long, continued on the next line]";
 
     private final int longest;
     private final Unfinished stdout = new Unfinished();
@@ -27,7 +27,7 @@ final class LogLines {
         private long nanos;
     }
 
-    /** {@code longest}: bytes of a line; longer ones are cut. */
+    /** {@code longest} is the maximum line length in bytes; longer lines are split. */
     LogLines(int longest) {
         this.longest = longest;
     }
@@ -59,12 +59,12 @@ final class LogLines {
         line.begun = false;
     }
 
-    /** No more pieces follow: what is unfinished is a line as well. */
+    /** Signals the end of the input, and flushes incomplete lines. */
     void end() {
         List.of(stdout, stderr).stream().filter(line -> line.begun).forEach(this::finish);
     }
 
-    /** The next line that is whole. */
+    /** Returns the next complete line. */
     Optional<LogFrame> next() {
         return Optional.ofNullable(whole.poll());
     }

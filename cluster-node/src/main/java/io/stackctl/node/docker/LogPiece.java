@@ -8,23 +8,23 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
- * What an engine keeps of a container's output at a time: a line, or a part of one that is longer than its buffer. All parts
- * of a line have the time of the first.
+ * One chunk of a container's log: a line, or part of a line that exceeds the engine's buffer. All chunks of a line have
+ * the timestamp of the first.
  *
- * @param nanos since 1970; absent in what a container did not write
- * @param ends whether the line ends with it
+ * @param nanos nanoseconds since the epoch; absent for text that the container did not write
+ * @param ends whether this chunk ends the line
  */
 record LogPiece(OptionalLong nanos, boolean stderr, Bytes text, boolean ends) {
     /**
-     * The engine's buffer. What is shorter ends a line also without a line feed: the last of all output, and, in the log
-     * driver {@code local} of engine 20.10, the last piece of each long line.
+     * The engine's buffer size. A shorter chunk ends a line even without a line feed. That happens at the end of the
+     * output and, with the {@code local} log driver of engine 20.10, at the end of each long line.
      */
     static final int FULL = 16 << 10;
 
-    /** Of a time stamp and its blank; the engine writes all nine digits of a second's fraction. */
+    /** The length of a timestamp and the following space. The engine always writes nine fractional digits. */
     static final int STAMP = "2006-01-02T15:04:05.000000000Z ".length();
 
-    /** {@code bytes}: a time stamp, a blank and the text. */
+    /** {@code bytes} holds a timestamp, a space and the text. */
     static LogPiece parse(byte[] bytes, boolean stderr) {
         int start = 0;
         while (start < bytes.length && bytes[start] != ' ' && bytes[start] != '\n') {

@@ -12,17 +12,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * A container's output as the engine sends it: each piece in a frame with its stream and length, or, from a terminal, one
- * after the other. In both forms a time stamp comes first.
+ * Parses the engine's log stream into chunks. Each chunk is framed with its stream and length, unless the container has
+ * a TTY. In both formats a chunk starts with a timestamp.
  */
 final class LogPieces {
     private static final int STDERR = 2;
-    /** What the engine itself has to say. */
+    /** The stream number of the engine's own errors. */
     private static final int ENGINE = 3;
 
     private final DataInputStream input;
     private final boolean terminal;
-    /** Of a terminal alone, which has one stream. */
+    /** Whether a line is incomplete. Used only with a TTY, which has a single stream. */
     private boolean inLine;
 
     LogPieces(InputStream input, boolean terminal) {
@@ -31,9 +31,9 @@ final class LogPieces {
     }
 
     /**
-     * Waits for the next piece; empty at the end.
+     * Waits for the next chunk; empty at the end.
      *
-     * @throws RuntimeFailure the engine cannot read on, in its words
+     * @throws RuntimeFailure with the engine's message if it cannot read the rest of the log
      */
     Optional<LogPiece> next() throws IOException, RuntimeFailure {
         try {
@@ -43,13 +43,13 @@ final class LogPieces {
         }
     }
 
-    /** Eight bytes of head: the stream, three of nothing, the length. */
+    /** The eight-byte header holds the stream number, three padding bytes and the length. */
     private Optional<LogPiece> framed() throws IOException, RuntimeFailure {
         int stream = input.readUnsignedByte();
         input.skipNBytes(3);
         int length = input.readInt();
         if (length < 0 || length > LogLimits.FRAME_BYTES) {
-            throw new IOException("the engine sends a log frame of " + Integer.toUnsignedString(length) + " bytes");
+            throw new IOException("the engine sent an oversized log frame of " + Integer.toUnsignedString(length) + " bytes");
         }
         var bytes = new byte[length];
         input.readFully(bytes);
@@ -73,7 +73,7 @@ final class LogPieces {
             return Optional.empty();
         }
         var piece = LogPiece.parse(bytes.toByteArray(), false);
-        // Some log drivers have larger buffers: then the text goes on without another time stamp.
+        // Some log drivers have larger buffers, so the text continues without another timestamp.
         if (piece.nanos().isEmpty() && !inLine) {
             throw ofEngine(bytes.toByteArray());
         }

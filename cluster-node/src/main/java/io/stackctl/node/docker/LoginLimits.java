@@ -1,8 +1,10 @@
 package io.stackctl.node.docker;
 
-/** How much a client may have kept and sent around of logins to registries. */
+/** Limits for the registry credentials that a client can have stored and distributed. */
 public final class LoginLimits {
-    /** Characters of one login; those of the large clouds are tokens of a few thousand. */
+    /**
+     * The maximum length of encoded credentials. Tokens of the large cloud providers have a few thousand characters.
+     */
     public static final int LENGTH = 32 * 1024;
 
     private LoginLimits() {}

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The addresses that this machine has already. An engine makes a network whose subnet is in use on its machine without a
- * word, and from then on packets go to whichever came first.
+ * Finds host addresses that conflict with a subnet. The engine silently creates a network whose subnet is already in
+ * use on the host, and packets then take whichever route came first.
  */
 final class MachineAddresses {
     private MachineAddresses() {}
 
     /**
-     * Who has an address of the subnet, such as {@code eth0 has 10.20.0.7}.
+     * Describes an interface that has an address in the subnet, such as {@code eth0 has 10.20.0.7}.
      *
-     * @param own the interface that the network itself has
+     * @param own the network's own interface, which is ignored
      */
     static Optional<String> userOf(Subnet subnet, String own) {
         return userOf(
@@ -27,7 +27,7 @@ final class MachineAddresses {
                 address -> Ipv4Address.parse(address).filter(subnet::contains).isPresent());
     }
 
-    /** The same for addresses of IPv6. */
+    /** Describes an interface that has an address in the IPv6 subnet. */
     static Optional<String> userOf(Ipv6Subnet subnet, String own) {
         return userOf(
                 own,
@@ -39,13 +39,13 @@ final class MachineAddresses {
             return NetworkInterface.networkInterfaces()
                     .filter(found -> !found.getName().equals(own))
                     .flatMap(found -> found.inetAddresses()
-                            // An address of IPv6 has the interface behind it.
+                            // Strip the zone ID from an IPv6 address.
                             .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
                             .filter(isInside)
                             .map(address -> found.getName() + " has " + address))
                     .findFirst();
         } catch (SocketException unreadable) {
-            // A machine without any interface has no address in use either.
+            // A host without interfaces has no conflicting address.
             return Optional.empty();
         }
     }

@@ -20,17 +20,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What this machine has and reaches itself, so that the managers give none of it to containers. The networks of its own
- * cluster are left out: the managers know them, and they come and go.
+ * Collects the host's addresses, routes and DNS servers, so that the managers do not assign them to containers. The
+ * cluster's own networks are omitted, because the managers already know them and they change often.
  */
 public final class MachineNetworks {
-    /** Where systemd keeps the name servers behind its own, which is all that the usual file names. */
+    /** Includes systemd-resolved's upstream servers, because the usual file lists only its local stub. */
     private static final List<String> RESOLVERS = List.of("etc/resolv.conf", "run/systemd/resolve/resolv.conf");
 
     private static final Pattern RESOLVER = Pattern.compile("(?m)^\\s*nameserver\\s+(\\S+)");
     private static final Subnet LOOPBACK = Subnet.parse("127.0.0.0/8").orElseThrow();
 
-    /** The columns of /proc/net/route that count. */
+    /** The relevant columns of /proc/net/route. */
     private static final int INTERFACE = 0;
 
     private static final int TARGET = 1;
@@ -38,17 +38,17 @@ public final class MachineNetworks {
     private static final int MASK = 7;
     private static final int HEX = 16;
 
-    /** As the kernel marks a route that leads nowhere. */
+    /** The kernel's flag for a reject route. */
     private static final int REJECTS = 0x200;
 
     private final Path root;
 
-    /** {@code root}: of the file system in which the kernel tells of itself. */
+    /** {@code root} is the file system root that contains {@code /proc} and {@code /sys}. */
     public MachineNetworks(Path root) {
         this.root = root;
     }
 
-    /** {@code networks}: of this node's cluster, as the engine names them. */
+    /** {@code networks} lists the cluster networks on this node, which are omitted. */
     public HostNetworks besides(Collection<String> networks) {
         var own = new HashSet<String>();
         networks.forEach(network -> own.add(Bridge.name(new NetworkId(network))));
@@ -98,7 +98,7 @@ public final class MachineNetworks {
                 .toList();
     }
 
-    /** A bridge of the cluster's, or an interface of the tunnels, which says whose it is. */
+    /** Returns whether the interface is a cluster bridge, or a tunnel interface with an owner alias. */
     private boolean isOurs(String face, Set<String> own) {
         return own.contains(face)
                 || (face.startsWith("vx-")

@@ -3,14 +3,14 @@ package io.stackctl.node.docker;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A file system in memory at a folder of the node: nothing below it ever reaches a disk. */
+/** Mounts an in-memory file system, whose contents never reach a disk. */
 public interface MemoryMount {
-    /** Whether such a file system of its own is mounted right at the folder. */
+    /** Returns whether an in-memory file system is mounted exactly at this directory. */
     boolean mounted(Path folder) throws IOException;
 
-    /** Mounts one at the folder, which exists; only root may enter it. */
+    /** Mounts a file system at an existing directory, accessible only to root. */
     void mount(Path folder) throws IOException;
 
-    /** Takes it away with all that it holds. */
+    /** Unmounts the file system and discards its contents. */
     void unmount(Path folder) throws IOException;
 }

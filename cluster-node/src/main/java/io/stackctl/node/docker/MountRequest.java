@@ -5,11 +5,11 @@ import io.stackctl.spec.MountSpec;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The mounts of a create request: the spec's, then the task's own files. */
+/** Builds the mounts of a create request: the spec's mounts, then the task's files. */
 final class MountRequest {
     private MountRequest() {}
 
-    /** {@code labels}: files need the container's SELinux label, or it may not read them. */
+    /** {@code labels} means that the container can read only files that have its SELinux label. */
     static void add(ObjectNode host, ContainerOrder order, boolean labels) {
         var mounts = host.putArray("Mounts");
         for (var mount : order.mounts()) {
@@ -22,7 +22,7 @@ final class MountRequest {
         }
         for (var file : order.files()) {
             if (labels && labelled(file)) {
-                // Only the short form has the engine label a file: for this container alone.
+                // Only the short syntax can make the engine apply a private SELinux label.
                 host.withArrayProperty("Binds").add(file.source() + ":" + file.target() + ":ro,Z");
                 continue;
             }
@@ -34,7 +34,7 @@ final class MountRequest {
         }
     }
 
-    /** The short form cannot tell a path with a colon. */
+    /** The short syntax cannot express a path that contains a colon. */
     static boolean labelled(FileBind file) {
         return !file.source().toString().contains(":") && !file.target().contains(":");
     }
@@ -46,7 +46,10 @@ final class MountRequest {
                 .put("ReadOnly", mount.readOnly());
     }
 
-    /** The short form makes a source that is not there, on every engine; it cannot tell a path with a colon. */
+    /**
+     * The short syntax creates a missing source on every engine version, but cannot express a path that contains a
+     * colon.
+     */
     private static void bind(ObjectNode host, ArrayNode mounts, MountSpec.Bind bind) {
         boolean colon = bind.source().contains(":") || bind.target().contains(":");
         if (bind.createSource() && !colon) {

@@ -10,19 +10,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The body that makes a network. Networks of the cluster are bridges of each node with one subnet, and a gateway of
- * each node's own.
+ * Builds the body of a network create request. A cluster network is a bridge on each node, with a shared subnet and a
+ * per-node gateway.
  */
 final class NetworkRequest {
     private static final String BRIDGE_NAME = "com.docker.network.bridge.name";
     private static final String MTU = "com.docker.network.driver.mtu";
 
-    /** What is left of a usual frame of 1500 bytes inside a tunnel between nodes. */
+    /** The MTU inside the tunnel between nodes, given the usual 1500 bytes outside. */
     private static final int TUNNEL_MTU = 1450;
 
     private NetworkRequest() {}
 
-    /** {@code name}: by which the engine, and whoever uses it, is to know it. */
+    /** {@code name} is the network's name in the engine. */
     static ObjectNode of(NetworkAssignment network, String name, Owner owner) {
         var spec = network.spec();
         var body = ContainerRequest.object();
@@ -48,7 +48,10 @@ final class NetworkRequest {
         return body;
     }
 
-    /** Whether it is a network of the machine's own; others are told of by their driver, and may be the machine's LAN. */
+    /**
+     * Returns whether the network is implemented as a local bridge. Other networks are defined by their driver and may
+     * be the host's LAN.
+     */
     static boolean bridge(NetworkAssignment network) {
         return switch (network.spec().driver()) {
             case "", "overlay", "bridge" -> true;
@@ -56,7 +59,7 @@ final class NetworkRequest {
         };
     }
 
-    /** The user's own count, but for the bridge's name, by which other parts of the node find it. */
+    /** The user's options take precedence, except for the bridge name, which other parts of the daemon rely on. */
     private static Map<String, String> options(NetworkAssignment network) {
         var options = new TreeMap<String, String>();
         if (!bridge(network)) {
@@ -70,7 +73,7 @@ final class NetworkRequest {
                         .orElse(network.spec().encrypted() ? TUNNEL_MTU - Vxlan.WIREGUARD_OVERHEAD : TUNNEL_MTU)
                         .toString());
         network.spec().driverOptions().forEach((name, value) -> {
-            // For the engine that means its own choice, which does not fit between machines.
+            // An MTU of 0 selects the engine's default, which is too large for the tunnel.
             if (!name.equals(MTU) || !value.equals("0")) {
                 options.put(name, value);
             }
@@ -79,7 +82,7 @@ final class NetworkRequest {
         return options;
     }
 
-    /** Whether a network that is there is the one wanted. */
+    /** Returns whether an existing network matches the assignment. */
     static boolean fits(JsonNode there, NetworkAssignment network) {
         var range = there.path("IPAM").path("Config").path(0).path("IPRange").asString("");
         return fitsTasks(there, network)
@@ -87,7 +90,7 @@ final class NetworkRequest {
                 && range.equals(network.range().map(Subnet::toString).orElse(""));
     }
 
-    /** Whether it has the IPv6 addresses that it should have; none where it should have none. */
+    /** Returns whether the existing network has the assigned IPv6 subnet, or none if none is assigned. */
     static boolean hasIpv6(JsonNode there, NetworkAssignment network) {
         var config = there.path("IPAM").path("Config").path(1);
         return there.path("EnableIPv6").asBoolean(false)
@@ -95,7 +98,7 @@ final class NetworkRequest {
                 : network.ipv6().isEmpty();
     }
 
-    /** Whether tasks can be on it. */
+    /** Returns whether tasks can use the existing network. */
     static boolean fitsTasks(JsonNode there, NetworkAssignment network) {
         var config = there.path("IPAM").path("Config").path(0);
         return config.path("Subnet").asString("").equals(network.subnet().toString())

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds tasks with a hardware address of the engine's choice. The first release connected a container to its further networks after it was
- * made, and newer engines then ignore the address that they are given.
+ * Finds tasks whose MAC address the engine chose. The first stackctl release connected additional networks after
+ * creating the container, and newer engines ignore the requested MAC address in that case.
  */
 final class OddInterfaces {
     private final EngineHttp http;
     private final Owner owner;
 
-    /** No new ones are made, so the engine is not asked again once the last has ended. */
+    /** No new such tasks are created, so the engine is no longer queried once the last has ended. */
     private volatile boolean over;
 
     OddInterfaces(EngineHttp http, Owner owner) {
@@ -46,7 +46,7 @@ final class OddInterfaces {
         return found;
     }
 
-    /** The engine's own bridge leads to no other node. */
+    /** The engine's default bridge is not connected to other nodes. */
     private static boolean isOdd(String network, Ipv4Address address, String mac) {
         var usual = new ContainerOrder.Endpoint(network, address, Immutable.emptyMap()).mac();
         return !network.equals("bridge") && !mac.isEmpty() && !mac.equalsIgnoreCase(usual);

@@ -3,5 +3,8 @@ package io.stackctl.node.docker;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
 
-/** Whose containers and networks an engine holds: both ids must fit, for one engine may serve nodes of several clusters. */
+/**
+ * The cluster and node that own a container or network. Both IDs must match, because one engine may serve nodes of
+ * several clusters.
+ */
 public record Owner(ClusterId cluster, NodeId node) {}

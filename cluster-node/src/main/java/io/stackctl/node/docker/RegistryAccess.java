@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What registries say when they do not give what is asked for: whether they want a login, and what helps. */
+/** Recognizes registry authentication errors and suggests a remedy. */
 public final class RegistryAccess {
-    /** Engines pass on the words of registries and of their own libraries, with any status. */
+    /** The engine forwards the messages of registries and of its own libraries with arbitrary status codes. */
     private static final List<String> WORDS = List.of(
             "access denied",
             "access to the resource is denied",
@@ -23,16 +23,16 @@ public final class RegistryAccess {
             "incorrect username or password",
             "403 forbidden");
 
-    /** The code of the registries' protocol for it, before words of their own: {@code denied: denied}. */
+    /** The registry protocol's error code, followed by the registry's own text: {@code denied: denied}. */
     private static final Pattern DENIED = Pattern.compile("(?:^|[:\\n]\\s*)denied: ");
 
-    /** A registry, or what stands before it, may send back what it was sent. */
+    /** A registry or its proxy may echo the credentials that it received. */
     private static final Pattern CREDENTIALS =
             Pattern.compile("(?i)(\\b(?:basic|bearer)\\s+)[a-z0-9+/=._~-]{8,}|(://)[^/@\\s]+(?=@)");
 
     private RegistryAccess() {}
 
-    /** The failure as one of {@link Kind#LOGIN} if it is one. */
+    /** Reclassifies an authentication error as {@link Kind#LOGIN}. */
     static RuntimeFailure told(RuntimeFailure failure) {
         var text = failure.text().toLowerCase(Locale.ROOT);
         boolean login =
@@ -40,7 +40,10 @@ public final class RegistryAccess {
         return login && !failure.unreachable() ? new RuntimeFailure(Kind.LOGIN, failure.text()) : failure;
     }
 
-    /** The words of a failure as a part of a sentence, without a login that may stand in them; broken answers are pages long. */
+    /**
+     * Returns the failure's message for use in a sentence: on one line, with credentials redacted, and truncated,
+     * because error responses can be pages long.
+     */
     public static String words(RuntimeFailure failure) {
         var line = new StringBuilder();
         failure.text()
@@ -51,13 +54,12 @@ public final class RegistryAccess {
         return Strings.atMost(clean.strip().replaceAll(" {2,}", " ").replaceFirst("\\.$", ""), RegistryLimits.WORDS);
     }
 
-    /** What the user can do. {@code known}: there was a login, and the registry did not take it. */
+    /** Returns the remedy for the user. {@code known} means that credentials were sent and rejected. */
     public static String remedy(String image, boolean known) {
         var registry = ImageRegistry.of(image);
         var login = "docker login" + (registry.equals(ImageRegistry.HUB) ? "" : " " + registry);
         return known
-                ? "the registry does not take the login that was sent: run " + login
-                        + " again, then deploy with --with-registry-auth"
+                ? "the registry rejected the credentials: run " + login + " again, then deploy with --with-registry-auth"
                 : "if the image is private, run " + login + ", then deploy with --with-registry-auth";
     }
 }

@@ -7,23 +7,23 @@ import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a registry has under an image's name.
+ * An image as its registry describes it.
  *
  * @param digest such as {@code sha256:9f...}
- * @param platforms that it was built for, each once; empty when that is not told
+ * @param platforms its distinct platforms; empty if unknown
  */
 public record RegistryImage(String digest, List<Platform> platforms) {
-    /** Of the parts of an image that no machine runs, such as its bill of materials. */
+    /** The platform of non-runnable manifests, such as a software bill of materials. */
     private static final String NO_PLATFORM = "unknown";
 
     public RegistryImage {
         if (digest.isEmpty()) {
-            throw new IllegalArgumentException("an image of a registry has a digest");
+            throw new IllegalArgumentException("a registry image needs a digest");
         }
         platforms = List.copyOf(platforms);
     }
 
-    /** From an engine's account of it, which is the same for one image and for a list of them. */
+    /** Parses the engine's response, which has the same form for a single image and a manifest list. */
     static RegistryImage read(String digest, JsonNode platforms) {
         var found = new LinkedHashSet<Platform>();
         for (var platform : platforms) {

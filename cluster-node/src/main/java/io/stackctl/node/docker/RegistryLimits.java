@@ -2,18 +2,18 @@ package io.stackctl.node.docker;
 
 import java.time.Duration;
 
-/** How much is waited for and heard of registries. */
+/** Limits for registry lookups. */
 public final class RegistryLimits {
-    /** How long a registry may take to say what an image's name means. */
+    /** The timeout for resolving an image name at a registry. */
     public static final Duration ANSWER = Duration.ofSeconds(5);
 
-    /** Characters of what a registry says instead. */
+    /** The maximum length of a registry's error message, in characters. */
     static final int WORDS = 240;
 
-    /** For how long a node does not ask again for an image that it has: registries count questions. */
+    /** The minimum time between lookups of an image that the node already has. Registries limit request rates. */
     static final Duration FRESH = Duration.ofMinutes(1);
 
-    /** Images of which a node knows when it asked for them. */
+    /** The number of images whose last lookup time a node remembers. */
     static final int REMEMBERED = 256;
 
     private RegistryLimits() {}

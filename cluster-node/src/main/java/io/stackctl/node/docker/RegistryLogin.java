@@ -3,9 +3,9 @@ package io.stackctl.node.docker;
 import java.util.regex.Pattern;
 
 /**
- * A login to one registry.
+ * The credentials for one registry.
  *
- * @param encoded as engines take it: JSON in base64 for URLs. Nobody between the user's machine and the engine reads it
+ * @param encoded base64url-encoded JSON, as the engine expects it; opaque to everything between the CLI and the engine
  */
 public record RegistryLogin(String encoded) {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9_-]+={0,2}");
@@ -13,7 +13,7 @@ public record RegistryLogin(String encoded) {
     public RegistryLogin {
         if (encoded.length() > LoginLimits.LENGTH || !BASE64.matcher(encoded).matches()) {
             throw new IllegalArgumentException(
-                    "a login to a registry is base64 for URLs, and at most " + LoginLimits.LENGTH + " characters long");
+                    "registry credentials must be base64url-encoded and at most " + LoginLimits.LENGTH + " characters long");
         }
     }
 

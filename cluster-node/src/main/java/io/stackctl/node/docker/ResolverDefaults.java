@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The search domains and options of a container whose service names none. */
+/** The default DNS search domains and options, used if a service specifies none. */
 public record ResolverDefaults(List<String> search, List<String> options) {
     public static final ResolverDefaults NONE = new ResolverDefaults(List.of(), List.of());
 
@@ -16,7 +16,9 @@ public record ResolverDefaults(List<String> search, List<String> options) {
         options = List.copyOf(options);
     }
 
-    /** As the C library reads a resolv.conf: the last line with domains counts, and every line with options. */
+    /**
+     * Parses resolv.conf as the C library does: the last search or domain line wins, and all options lines accumulate.
+     */
     static ResolverDefaults read(Path file) {
         List<String> lines;
         try {
@@ -38,7 +40,7 @@ public record ResolverDefaults(List<String> search, List<String> options) {
         return new ResolverDefaults(search, options);
     }
 
-    /** Each list as a whole, or the other's where it is empty, as with Docker. */
+    /** Replaces each empty list with the list of {@code other}. As in Docker, lists are not merged. */
     public ResolverDefaults or(ResolverDefaults other) {
         return new ResolverDefaults(
                 search.isEmpty() ? other.search : search, options.isEmpty() ? other.options : options);

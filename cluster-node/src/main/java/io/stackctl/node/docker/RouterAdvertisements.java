@@ -9,20 +9,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the machine's own way to the world by IPv6. With its first network for IPv6 the engine makes the machine a router, and the kernel of a
- * router forgets the routes that other routers have told it, unless it was asked not to.
+ * Preserves the host's IPv6 default route. The engine enables forwarding with its first IPv6 network, and the kernel
+ * then drops routes learned from router advertisements unless {@code accept_ra} is 2.
  */
 final class RouterAdvertisements {
     private static final Logger LOG = LoggerFactory.getLogger(RouterAdvertisements.class);
 
-    /** The columns of /proc/net/ipv6_route that count. */
+    /** The relevant columns of /proc/net/ipv6_route. */
     private static final int PREFIX = 1;
 
     private static final int FLAGS = 8;
     private static final int INTERFACE = 9;
     private static final int HEX = 16;
 
-    /** As the kernel marks a route that a router has told of, and which leads to everywhere. */
+    /** The kernel's flags for a default route learned from a router advertisement. */
     private static final int TOLD = 0x0005_0000;
 
     private static final String TAKEN = "1";
@@ -30,22 +30,22 @@ final class RouterAdvertisements {
 
     private final Path root;
 
-    /** {@code root}: of the file system in which the kernel tells of itself. */
+    /** {@code root} is the file system root that contains {@code /proc}. */
     RouterAdvertisements(Path root) {
         this.root = root;
     }
 
-    /** To be called before a network is made. */
+    /** Call before creating a network. */
     void keep() {
         for (var face : faces()) {
             var setting = root.resolve("proc/sys/net/ipv6/conf").resolve(face).resolve("accept_ra");
             try {
                 if (Files.readString(setting).strip().equals(TAKEN)) {
                     Files.writeString(setting, TAKEN_BY_ROUTERS);
-                    LOG.info("{} goes on taking routes of IPv6 from its routers: accept_ra is 2 now", face);
+                    LOG.info("set accept_ra to 2 on {} so that it keeps accepting IPv6 router advertisements", face);
                 }
             } catch (IOException failure) {
-                LOG.warn("{} may lose its routes of IPv6: {}", face, failure.getMessage());
+                LOG.warn("{} may lose its IPv6 routes: {}", face, failure.getMessage());
             }
         }
     }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
-/** The engine could not do what was asked. The message is the engine's own, whole. */
+/** Thrown when an engine call fails. Carries the engine's complete error message. */
 public final class RuntimeFailure extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -14,19 +14,19 @@ public final class RuntimeFailure extends Exception {
 
     private final Kind kind;
 
-    /** What sort of failure it is; decides whether trying again can help. */
+    /** The kind of failure, which determines whether a retry can help. */
     public enum Kind {
-        /** No engine answers; the message names the socket and the cause. */
+        /** The engine is unreachable. The message names the socket and the cause. */
         UNREACHABLE,
         /** No such container, image or network. */
         NOT_FOUND,
         /** The name is taken, or the object is in use. */
         CONFLICT,
-        /** The request is wrong, or not allowed; it would be refused again. */
+        /** The request is invalid or forbidden, so a retry would fail too. */
         REFUSED,
-        /** The registry wants a login, or another one; see {@link RegistryAccess}. */
+        /** The registry credentials are missing or were rejected; see {@link RegistryAccess}. */
         LOGIN,
-        /** The engine failed in doing it. */
+        /** The engine failed while handling the request. */
         BROKEN
     }
 
@@ -40,10 +40,10 @@ public final class RuntimeFailure extends Exception {
         this.kind = kind;
     }
 
-    /** No engine answers at the address. */
+    /** Creates the failure for an engine that is unreachable at this address. */
     public static RuntimeFailure unreachable(String address, Throwable cause) {
         return new RuntimeFailure(
-                Kind.UNREACHABLE, "no container engine answers at " + address + ": " + reason(cause), cause);
+                Kind.UNREACHABLE, "cannot reach the Docker Engine at " + address + ": " + reason(cause), cause);
     }
 
     private static String reason(Throwable cause) {
@@ -68,12 +68,12 @@ public final class RuntimeFailure extends Exception {
         return kind == Kind.UNREACHABLE;
     }
 
-    /** Whether the answer did not come in time, and all else may be well. */
+    /** Whether the call timed out, in which case the engine may otherwise be healthy. */
     boolean late() {
         return getCause() instanceof IOException lost && lost.getCause() instanceof TimeoutException;
     }
 
-    /** The engine's words, whole. Never null, unlike those of other exceptions. */
+    /** The engine's complete message. Never null, unlike {@code getMessage()}. */
     public String text() {
         var message = getMessage();
         return message == null ? kind.name() : message;

@@ -22,9 +22,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The files that tasks find their secrets and configs in. They live in a file system in memory that the daemon mounted
- * itself, one folder a task, and are bound one by one onto their targets. They outlive the daemon, so that a restart
- * needs no manager; a reboot empties the folder, and containers made after it get files made anew.
+ * Stores the secret and config files of tasks on a tmpfs that the daemon mounts. Each task has a directory, and each
+ * file is bind-mounted onto its target. The files survive a daemon restart, so a restart needs no manager. A reboot
+ * clears them, and they are recreated for new containers.
  */
 public final class SecretFiles {
     private final Path root;
@@ -33,26 +33,28 @@ public final class SecretFiles {
         this.root = root;
     }
 
-    /** Files at the folder, on a mount of their own: found again, or made now. Any other file system is refused. */
+    /**
+     * Opens the store at a directory, and mounts a tmpfs there unless one exists. Any other file system is rejected.
+     */
     public static SecretFiles at(Path folder, MemoryMount mount) throws IOException {
         Files.createDirectories(folder);
         if (!mount.mounted(folder)) {
             mount.mount(folder);
         }
         if (!mount.mounted(folder)) {
-            throw new IOException(folder + " is not a tmpfs of its own: secrets would reach a disk there");
+            throw new IOException(folder + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
         }
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         return new SecretFiles(folder);
     }
 
-    /** Where the content of a file comes from. */
+    /** Supplies file contents. */
     public interface Source {
-        /** Empty until it has arrived. */
+        /** Returns empty until the content has arrived. */
         Optional<Bytes> find(AssignedFile file) throws RuntimeFailure;
     }
 
-    /** What became of a wish for files. */
+    /** The result of placing a task's files. */
     public sealed interface Placed {
         record Ready(List<FileBind> binds) implements Placed {
             public Ready {
@@ -60,15 +62,15 @@ public final class SecretFiles {
             }
         }
 
-        /** The content of this one has not arrived yet. */
+        /** This file's content has not arrived yet. */
         record Missing(AssignedFile file) implements Placed {}
     }
 
     /**
-     * Makes what is not there yet.
+     * Creates the task's missing files.
      *
-     * @param resolvConf the container's name servers, for one that asks ours
-     * @throws RuntimeFailure a number is none, or the folder is full
+     * @param resolvConf the resolv.conf of a container that uses the node's DNS server
+     * @throws RuntimeFailure if a user or group ID is not numeric, or the file system is full
      */
     public Placed place(String task, List<AssignedFile> files, Optional<String> resolvConf, Source contents)
             throws RuntimeFailure {
@@ -112,7 +114,7 @@ public final class SecretFiles {
         return new Placed.Ready(binds);
     }
 
-    /** Where the container finds it. */
+    /** Returns the file's path in the container. */
     public static String target(AssignedFile file) {
         var target = file.reference().target();
         if (target.startsWith("/")) {
@@ -130,7 +132,7 @@ public final class SecretFiles {
         }
     }
 
-    /** A file that is there under its name is whole: it gets the name last. */
+    /** Writes to a temporary name and renames last, so that an existing file is always complete. */
     private static void write(Path path, byte[] content, int uid, int gid, int mode) throws IOException {
         var unfinished = path.resolveSibling(path.getFileName() + ".new");
         Files.deleteIfExists(unfinished);
@@ -148,7 +150,7 @@ public final class SecretFiles {
         Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Forgets a task's files. Only after its container is gone, whose binds name them. */
+    /** Deletes a task's files. Call only after removing its container, which mounts them. */
     public void remove(String task) throws RuntimeFailure {
         var folder = root.resolve(task);
         try (var files = Files.list(folder)) {
@@ -157,13 +159,13 @@ public final class SecretFiles {
             }
             Files.deleteIfExists(folder);
         } catch (NoSuchFileException _) {
-            // Nothing was placed for it.
+            // The task has no files.
         } catch (IOException failure) {
             throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "cannot remove the task's files: " + failure);
         }
     }
 
-    /** Tasks that have files. */
+    /** Returns the IDs of the tasks that have files. */
     public SortedSet<String> tasks() throws IOException {
         try (var folders = Files.list(root)) {
             var tasks = new TreeSet<String>();

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Networks of ours that the engine does not remove although no container is on them. An engine may go on counting an endpoint that is gone until
- * it is restarted (moby/moby#43286), and so long it gives the subnet to no other network.
+ * Tracks owned networks that the engine refuses to remove although no container uses them. The engine may count a
+ * deleted endpoint until it is restarted (moby/moby#43286), and does not release the subnet until then.
  */
 final class StuckNetworks {
     private static final Logger LOG = LoggerFactory.getLogger(StuckNetworks.class);
@@ -20,18 +20,18 @@ final class StuckNetworks {
     void note(String id, List<Subnet> subnets) {
         if (byId.put(id, subnets) == null) {
             LOG.warn(
-                    "the engine keeps network {} without a container on it: new networks get other subnets than {} until it is restarted",
+                    "the engine refuses to remove network {} although no container uses it; new networks avoid {} " + "until the engine is restarted",
                     id,
                     subnets);
         }
     }
 
-    /** It is gone, or wanted again. */
+    /** Forgets a network that was removed or is wanted again. */
     void forget(String id) {
         byId.remove(id);
     }
 
-    /** {@code there}: ids of all that the engine has of ours. */
+    /** {@code there} lists the IDs of all owned networks in the engine. */
     void keepOnly(Collection<String> there) {
         byId.keySet().retainAll(there);
     }

@@ -2,5 +2,5 @@ package io.stackctl.node.docker;
 
 import io.stackctl.spec.Ipv4Address;
 
-/** The place of a task's container on a network. {@code task}: its id. */
+/** A task container's interface on a network. {@code task} is the task ID. */
 public record TaskInterface(String task, Ipv4Address address, String mac) {}

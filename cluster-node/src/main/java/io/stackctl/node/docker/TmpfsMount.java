@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The kernel's tmpfs, through the {@code mount} command. */
+/** Mounts a tmpfs with the {@code mount} command. */
 public final class TmpfsMount implements MemoryMount {
-    /** How umount complains of a folder where nothing is mounted. */
+    /** The end of umount's error for a directory that is not a mount point. */
     private static final String NOT_THERE = "not mounted.";
 
     private static final Path MOUNTS = Path.of("/proc/self/mounts");
@@ -28,14 +28,14 @@ public final class TmpfsMount implements MemoryMount {
         return false;
     }
 
-    /** The kernel writes blanks of paths in octal. */
+    /** The kernel escapes whitespace and backslashes in paths as octal. */
     private static String unescaped(String path) {
         return path.replace("\\040", " ").replace("\\011", "\t").replace("\\134", "\\");
     }
 
     /**
-     * Kept out of swap where the kernel can (6.4 and later). Files may be programs: a config is a usual place for an
-     * entrypoint script.
+     * Disables swapping where the kernel supports it (6.4 and later). Does not use noexec, because configs often hold
+     * entrypoint scripts.
      */
     @Override
     public void mount(Path folder) throws IOException {
@@ -53,13 +53,13 @@ public final class TmpfsMount implements MemoryMount {
     @Override
     public void unmount(Path folder) throws IOException {
         var complaint = run("umount", folder.toString());
-        // The kernel's list also has what lies under a later mount, where nobody can reach it.
+        // The kernel also lists mounts that a later mount hides, which cannot be reached.
         if (!complaint.isEmpty() && !complaint.endsWith(NOT_THERE)) {
             throw new IOException("cannot unmount " + folder + ": " + complaint);
         }
     }
 
-    /** Takes it out of sight at once; its memory is free when nobody uses it any more. */
+    /** Unmounts lazily. The memory is freed when the last process stops using it. */
     public void detach(Path folder) throws IOException {
         var complaint = run("umount", "-l", folder.toString());
         if (!complaint.isEmpty()) {
@@ -67,7 +67,7 @@ public final class TmpfsMount implements MemoryMount {
         }
     }
 
-    /** What the command complains about; empty when it worked. */
+    /** Runs a command and returns its error output, or an empty string on success. */
     private static String run(String... command) throws IOException {
         var process =
                 new ProcessBuilder(List.of(command)).redirectErrorStream(true).start();
@@ -75,10 +75,10 @@ public final class TmpfsMount implements MemoryMount {
         try {
             if (!process.waitFor(EngineLimits.MOUNT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                return command[0] + " does not end";
+                return command[0] + " timed out";
             }
             var output = new String(process.getInputStream().readNBytes(4096), StandardCharsets.UTF_8).strip();
-            return process.exitValue() == 0 ? "" : output.isEmpty() ? "exit " + process.exitValue() : output;
+            return process.exitValue() == 0 ? "" : output.isEmpty() ? "exited with code " + process.exitValue() : output;
         } catch (InterruptedException _) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();

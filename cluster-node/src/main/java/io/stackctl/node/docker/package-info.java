@@ -1,6 +1,7 @@
 /**
- * One node's container engine as the agent sees it: {@link io.stackctl.node.docker.ContainerRuntime} is the entry point,
- * {@link io.stackctl.node.docker.DockerRuntime} the real one. Knows tasks and specs, but neither managers nor sessions.
+ * The agent's client for the node's Docker Engine. {@link io.stackctl.node.docker.ContainerRuntime} is the interface
+ * and {@link io.stackctl.node.docker.DockerRuntime} the implementation. This package knows tasks and specs, but not
+ * managers or sessions.
  */
 @NullMarked
 package io.stackctl.node.docker;

@@ -6,9 +6,9 @@ import io.stackctl.node.trust.NodeCertificate;
 import java.util.function.Consumer;
 
 /**
- * Carries on what becomes of a node's certificate.
+ * Forwards certificate renewals as role changes and root confirmations.
  *
- * @param managing in which incarnation the node is a manager now; 0 for a worker
+ * @param managing the node's current manager incarnation; 0 for a worker
  */
 record CertificateNews(int managing, Consumer<Node.Role> onRole, Consumer<String> onCertified)
         implements CertificateKeeper.Listener {

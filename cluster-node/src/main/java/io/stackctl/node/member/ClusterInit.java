@@ -34,20 +34,20 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a user asks of a new cluster, checked before anything is made of it. */
+/** Validates a request to initialize a cluster before anything is created. */
 public final class ClusterInit {
-    /** Six addresses for containers, beside those of the network itself and of its bridge. */
+    /** A /29 is the smallest subnet with room for a few containers besides the network's own addresses. */
     private static final int LONGEST_POOL_PREFIX = 29;
 
     private static final Subnet DEFAULT_POOL = Subnet.parse("10.0.0.0/8").orElseThrow();
 
     /**
-     * A Docker swarm gives its networks pieces of 10.0.0.0/8 from the beginning on. An engine refuses two networks with the same addresses, so
-     * what either cluster made would fail in the other.
+     * Swarm mode allocates networks from the start of 10.0.0.0/8. The engine rejects overlapping networks, so two
+     * clusters with the same pool would conflict.
      */
     private static final Subnet BESIDE_SWARM = Subnet.parse("10.128.0.0/9").orElseThrow();
 
-    /** For the addresses between nodes, the best first. None lies in the default pool, or where an engine makes networks by itself. */
+    /** Candidate data path ranges, in order of preference. None overlaps the default pool or the engine's own pools. */
     private static final List<Subnet> DATA_PATH_RANGES = List.of(
             ClusterSettings.DATA_PATH_RANGE,
             Subnet.parse("198.18.0.0/16").orElseThrow(),
@@ -58,11 +58,11 @@ public final class ClusterInit {
 
     private ClusterInit() {}
 
-    /** Who this machine will be, as the first node of a new cluster. */
+    /** Creates the identity of the first node of a new cluster. */
     public static NodeIdentity identity(NodeConfig config, InitClusterRequest request, Ids ids)
             throws StoreException, StatusException {
         if (NodeIdentity.read(config.dataDirectory()).isPresent()) {
-            throw new IllegalStateException("there is a node's identity in " + config.dataDirectory() + " already");
+            throw new IllegalStateException(config.dataDirectory() + " already contains a node identity");
         }
         try {
             var listen = HostAddresses.listening(request.getListenAddress());
@@ -88,7 +88,7 @@ public final class ClusterInit {
         return read(request, id, identity, EngineStatus.isInDockerSwarm(engines));
     }
 
-    /** {@code besideSwarm}: this machine is in a Docker swarm as well. */
+    /** {@code besideSwarm} means that this host's engine is also in swarm mode. */
     static FoundCluster read(InitClusterRequest request, RequestId id, NodeIdentity identity, boolean besideSwarm)
             throws StatusException {
         var down = request.getNodeDownAfterMillis() == 0
@@ -134,7 +134,7 @@ public final class ClusterInit {
                 .toList();
         if (request.getRoot().isEmpty() && request.getRootKey().isEmpty()) {
             if (!urls.isEmpty()) {
-                throw invalid("an external CA signs for a root of its own: give its certificate with --ca-cert");
+                throw invalid("an external CA requires its root certificate: specify it with --ca-cert");
             }
             return Authority.create(Instant.now()).trust(life);
         }
@@ -167,12 +167,15 @@ public final class ClusterInit {
         var pools = new ArrayList<Subnet>();
         for (var text : request.getAddressPoolsList()) {
             pools.add(Subnet.parse(text)
-                    .orElseThrow(() -> invalid("invalid address pool " + text + ": give it as 10.20.0.0/16")));
+                    .orElseThrow(() -> invalid("invalid address pool " + text + ": use CIDR notation, such as 10.20.0.0/16")));
         }
         return pools;
     }
 
-    /** Whoever names no range is never refused: where none is free the usual one stays, and {@code doctor} says so. */
+    /**
+     * Never fails if no range is specified: if no candidate is free, the default is used and {@code doctor} reports the
+     * conflict.
+     */
     static Subnet dataPathRange(InitClusterRequest request, List<Subnet> pools, HostNetworks machine)
             throws StatusException {
         if (request.getDataPathRange().isEmpty()) {
@@ -183,7 +186,7 @@ public final class ClusterInit {
         }
         var range = Subnet.parse(request.getDataPathRange())
                 .orElseThrow(
-                        () -> invalid("invalid range " + request.getDataPathRange() + ": give it as 198.19.0.0/16"));
+                        () -> invalid("invalid range " + request.getDataPathRange() + ": use CIDR notation, such as 198.19.0.0/16"));
         var trouble = DataPathCheck.ofNew(pools, machine, range);
         if (trouble.isPresent()) {
             throw invalid(trouble.get());
@@ -191,18 +194,18 @@ public final class ClusterInit {
         return range;
     }
 
-    /** How networks are cut out of the pools; each pool must hold one, and each network a few containers. */
+    /**
+     * Returns the prefix length of networks. Each pool must fit at least one network, and each network a few
+     * containers.
+     */
     private static int poolPrefix(InitClusterRequest request, List<Subnet> pools) throws StatusException {
         int prefix = request.getPoolPrefix() == 0 ? DEFAULT_POOL_PREFIX : request.getPoolPrefix();
         if (prefix < 0 || prefix > LONGEST_POOL_PREFIX) {
-            throw invalid("--default-addr-pool-mask-length " + prefix
-                    + ": a network needs room for its containers, so at" + " most " + LONGEST_POOL_PREFIX);
+            throw invalid("--default-addr-pool-mask-length " + prefix + " leaves no room for containers: the maximum is " + LONGEST_POOL_PREFIX);
         }
         for (var pool : pools) {
             if (prefix < pool.prefix()) {
-                throw invalid("networks of --default-addr-pool-mask-length " + prefix
-                        + " do not fit into the address pool " + pool + ": choose " + pool.prefix() + " to "
-                        + LONGEST_POOL_PREFIX + ", or a larger pool");
+                throw invalid("--default-addr-pool-mask-length " + prefix + " gives networks larger than address pool " + pool + ": use a length from " + pool.prefix() + " to " + LONGEST_POOL_PREFIX + ", or a larger pool");
             }
         }
         return prefix;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Makes this machine a node of a cluster that is there: everything that it needs from then on is on disk afterwards. */
+/** Joins this host to an existing cluster, and saves everything that the node needs to disk. */
 public final class ClusterJoin {
     private final NodeConfig config;
     private final EventLoops loops;
@@ -35,7 +35,7 @@ public final class ClusterJoin {
         this.ids = ids;
     }
 
-    /** {@code warning}: about the clocks. */
+    /** {@code warning} reports clock skew. */
     public record Joined(NodeIdentity identity, Optional<String> warning) {}
 
     public Joined run(JoinClusterRequest request) throws StatusException, StoreException {
@@ -53,7 +53,7 @@ public final class ClusterJoin {
             var identity = new NodeIdentity(certificate.cluster(), certificate.node(), 1, listen, address, dataPath);
             new CertificateFiles(config.dataDirectory().resolve(Membership.CERTIFICATES)).write(joined.credentials());
             keep(managers, joined.managers());
-            // Last: a folder with an identity has all the rest.
+            // Write the identity last, so that a directory with an identity is always complete.
             identity.write(config.dataDirectory());
             return new Joined(identity, joined.warning());
         } catch (TrustException refused) {
@@ -64,9 +64,10 @@ public final class ClusterJoin {
     }
 
     /**
-     * Another certificate for a node whose own has ended. Nothing else of the node changes, not even its addresses.
+     * Obtains a new certificate for a node whose certificate has expired. Nothing else changes, including the node's
+     * addresses.
      *
-     * @param files where it is kept
+     * @param files where the certificate is stored
      */
     public Optional<String> again(JoinClusterRequest request, NodeCertificate ended, CertificateFiles files)
             throws StatusException, StoreException {
@@ -87,7 +88,7 @@ public final class ClusterJoin {
         } catch (TrustException refused) {
             throw refused(refused);
         } catch (IOException failure) {
-            throw new StoreException("cannot join again: " + failure.getMessage(), failure);
+            throw new StoreException("cannot rejoin: " + failure.getMessage(), failure);
         }
     }
 
@@ -98,7 +99,10 @@ public final class ClusterJoin {
                 .asException();
     }
 
-    /** Those that the user named as well: one that has just moved may not have told the state where it is. */
+    /**
+     * Also saves the addresses that the user specified, because the state may not have a moved manager's new address
+     * yet.
+     */
     private void keep(List<PeerAddress> named, List<PeerAddress> told) throws IOException {
         KnownManagers.write(
                 config.dataDirectory().resolve(Membership.MANAGERS),
@@ -110,10 +114,10 @@ public final class ClusterJoin {
         for (var text : request.getManagersList()) {
             managers.add(PeerAddress.parse(text)
                     .filter(address -> !address.host().isEmpty())
-                    .orElseThrow(() -> invalid("invalid address of a manager: " + text + ": HOST:PORT is expected")));
+                    .orElseThrow(() -> invalid("invalid manager address " + text + ": expected HOST:PORT")));
         }
         if (managers.isEmpty()) {
-            throw invalid("name a manager of the swarm, as HOST:PORT");
+            throw invalid("specify the address of a swarm manager as HOST:PORT");
         }
         return managers;
     }
@@ -134,7 +138,7 @@ public final class ClusterJoin {
         }
     }
 
-    /** Unless the user says otherwise the managers see where the node calls from. */
+    /** Without an advertise address, the managers use the source address of the node's connection. */
     private static PeerAddress address(JoinClusterRequest request, PeerAddress listen) throws StatusException {
         if (request.getAdvertiseAddress().isEmpty()) {
             return new PeerAddress("", listen.port());

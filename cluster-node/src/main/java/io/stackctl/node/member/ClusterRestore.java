@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Makes this machine the only manager of the cluster in a backup: everything that it needs is on disk afterwards. */
+/** Restores a backup to disk, with this host as the cluster's only manager. */
 public final class ClusterRestore {
     private final NodeConfig config;
 
@@ -26,7 +26,7 @@ public final class ClusterRestore {
 
     public record Restored(NodeIdentity identity, BackupLabel label, RestoredState cluster) {}
 
-    /** The machine must belong to no cluster. Nothing is left behind when this fails. */
+    /** The host must not belong to a cluster. A failed restore leaves nothing behind. */
     public Restored run(Path backup, RestoreOptionsMessage options) throws StatusException, StoreException {
         var passphrase = BackupMessages.passphrase(options.getPassphrase());
         var listen = listen(options);
@@ -51,7 +51,7 @@ public final class ClusterRestore {
 
     private Restored written(Restored restored) throws StoreException {
         var folder = config.dataDirectory();
-        // Without an identity whatever lies there is of an attempt that did not come to its end.
+        // Without an identity, any existing files are left over from an incomplete attempt.
         DataFiles.wipe(folder);
         var identity = restored.identity;
         try {
@@ -59,7 +59,7 @@ public final class ClusterRestore {
                     folder.resolve(Membership.RAFT),
                     new Peer(identity.node(), identity.incarnation()),
                     restored.cluster.state());
-            // Last: a folder with an identity has all the rest.
+            // Write the identity last, so that a directory with an identity is always complete.
             identity.write(folder);
             return restored;
         } catch (StoreException failed) {

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.node.control.request.FoundCluster;
 
-/** What a daemon answers to a command that its place in a cluster does not allow. */
+/** The errors for commands that the node's membership or role does not allow. */
 public final class DaemonRefusals {
     private DaemonRefusals() {}
 
@@ -21,7 +21,6 @@ public final class DaemonRefusals {
     }
 
     public static StatusException noManagerToRecover() {
-        return of("This node is not a swarm manager. A cluster is recovered on one of its managers that has its data;"
-                + " with none of them left, restore a backup.");
+        return of("This node is not a swarm manager. Recover a cluster on a manager that still has its data. If " + "no such manager is left, restore a backup.");
     }
 }

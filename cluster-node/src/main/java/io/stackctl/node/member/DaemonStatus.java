@@ -8,15 +8,15 @@ import io.stackctl.wire.proto.DaemonStatusReply;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a daemon tells of itself, in a cluster or in none. */
+/** Builds the daemon's status reply, with or without a cluster. */
 public final class DaemonStatus {
     private DaemonStatus() {}
 
     /**
-     * The state of the daemon, and what is wrong with it.
+     * Returns the daemon's state and any problem.
      *
-     * @param locked who this node is, while nobody has unlocked what it keeps
-     * @param problem what is left to do of a former membership
+     * @param locked the node's identity while its data is locked
+     * @param problem any unfinished cleanup of a former membership
      */
     public static DaemonStatusReply of(
             NodeConfig config,

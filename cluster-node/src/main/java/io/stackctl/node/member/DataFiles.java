@@ -5,26 +5,26 @@ import io.stackctl.node.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The daemon's own files on disk. */
+/** Locates and removes the files in the data directory. */
 final class DataFiles {
     private DataFiles() {}
 
-    /** What the node was last told. */
+    /** The file with the last desired node state. */
     static Path assignment(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("assignment");
     }
 
-    /** By what it leads clients to published ports. */
+    /** The file that records how the node routes published ports. */
     static Path clientPath(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("published-ports");
     }
 
-    /** Until when its tasks with a lease may run. */
+    /** The file with the last lease renewal. */
     static Path lease(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("lease");
     }
 
-    /** Removes what a node wrote that is gone: log, snapshots, keys, the last assignment. Who it was stays. */
+    /** Removes a former node's Raft log, snapshots, keys and desired state. Keeps its identity. */
     static void wipe(Path dataDirectory) throws StoreException {
         try {
             for (var name : new String[] {
@@ -37,7 +37,7 @@ final class DataFiles {
         }
     }
 
-    /** Makes the folder one that belongs to no cluster. That the node is gone is forgotten last, for it is gone until then. */
+    /** Removes the node's identity. The departure record goes last, so that an interrupted removal is resumed. */
     static void forgetNode(Path dataDirectory) throws StoreException {
         try {
             NodeIdentity.forget(dataDirectory);

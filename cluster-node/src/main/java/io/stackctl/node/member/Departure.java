@@ -14,16 +14,16 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * That this machine's node has no place in its cluster any more. It lies on the disk until nothing of the node is left on the
- * machine, so that every later life of the daemon knows it.
+ * Records that this node no longer belongs to its cluster. The record stays on disk until cleanup is complete, so that
+ * it survives daemon restarts.
  */
 public record Departure(Reason reason, Instant at) {
     private static final String FILE = "departure.properties";
 
     public enum Reason {
-        /** Its operator had it leave. */
+        /** An operator made the node leave. */
         LEFT,
-        /** The managers say that it was removed. */
+        /** The managers reported that the node was removed. */
         REMOVED
     }
 

@@ -18,13 +18,10 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/*
- * The lock is the daemon's own, which guards joining and leaving: what is left of a node is never worked at by two, nor while the
- * machine gets another place.
- */
+/* The lock is the daemon's lock for joining and leaving, so cleanup never runs twice at once or during a join. */
 /**
- * The way out of a cluster. That a node has gone is on the disk first; then what is left of it on this machine is taken away, by the
- * one who asked for it and, where something holds it up, again and again until nothing is left.
+ * Handles leaving a cluster. The departure is recorded on disk first. The node's remaining resources are then removed
+ * by the calling thread, and failures are retried in the background until nothing is left.
  */
 public final class Departures implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Departures.class);
@@ -35,7 +32,7 @@ public final class Departures implements AutoCloseable {
     private final SwitchedServices services;
     private final ReentrantLock lock;
     private volatile Optional<FormerNode> former = Optional.empty();
-    /** What held it up the last time. */
+    /** The resources that the last attempt could not remove. */
     private volatile List<String> left = List.of();
 
     private Optional<Thread> trying = Optional.empty();
@@ -53,7 +50,7 @@ public final class Departures implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Whether this machine has something of a node that is gone. It is taken up where an earlier life of the daemon left it. */
+    /** Resumes a cleanup that an earlier run of the daemon did not finish, and returns whether there is one. */
     public boolean resume() throws StoreException {
         former = FormerNode.find(config, engines);
         former.ifPresent(node -> {
@@ -68,13 +65,13 @@ public final class Departures implements AutoCloseable {
         return former.isPresent();
     }
 
-    /** Whether the files of a node that is gone are still there. */
+    /** Returns a message if the node was removed or its cleanup is incomplete. */
     public Optional<String> problem() {
         return former.filter(node -> node.removed() || !left.isEmpty())
-                .map(node -> node.told() + (left.isEmpty() ? "" : " Something of it is still here: " + text(left)));
+                .map(node -> node.told() + (left.isEmpty() ? "" : " Cleanup is incomplete: " + text(left)));
     }
 
-    /** From now on this machine's node is gone, however the daemon ends; what it runs may still be there. */
+    /** Durably records that the node has departed. Its containers may still exist. */
     public void begin(Departure.Reason reason) throws StoreException {
         new Departure(reason, InstantSource.system().instant()).write(config.dataDirectory());
         former = FormerNode.find(config, engines);
@@ -83,12 +80,13 @@ public final class Departures implements AutoCloseable {
     }
 
     /**
-     * Takes away what is left, and makes the machine one that is in no cluster.
+     * Removes the node's remaining resources, so that the host belongs to no cluster.
      *
-     * @param grace for containers to stop by themselves
-     * @param force what holds it up is not waited for; the daemon goes on with it, or gives it up when it was told so before
-     * @return what was not had away
-     * @throws StatusException something holds it up
+     * @param grace the stop grace period for containers
+     * @param force do not fail if cleanup is incomplete; the daemon keeps retrying, or gives up if {@code again} is
+     *     also set
+     * @return warnings about what was not removed
+     * @throws StatusException if cleanup is incomplete
      */
     public List<String> finish(Duration grace, boolean force, boolean again) throws StoreException, StatusException {
         if (former.orElseThrow().removed()) {
@@ -99,18 +97,16 @@ public final class Departures implements AutoCloseable {
         keys.forget();
         left = node.clear(grace);
         if (!left.isEmpty() && !(force && again)) {
-            LOG.warn("something of this node is still here: {}", text(left));
+            LOG.warn("cleanup after leaving the cluster is incomplete: {}", text(left));
             keepTrying(Limits.ENGINE_RETRY_LONGEST);
             if (force) {
-                return List.of(text(left) + ". The daemon goes on trying to remove it");
+                return List.of(text(left) + ". The daemon will keep retrying the cleanup");
             }
-            throw DaemonRefusals.of("This node has left its swarm, but something of it is still here: " + text(left)
-                    + ". The daemon goes on trying to remove it; run \"stackctl swarm leave\" again to see how far it is, or with"
-                    + " --force to leave it there");
+            throw DaemonRefusals.of("This node has left its swarm, but cleanup is incomplete: " + text(left) + ". The daemon will keep retrying. Run \"stackctl swarm leave\" again to check progress, or " + "add --force to skip the remaining cleanup");
         }
         var givenUp = left.isEmpty()
                 ? List.<String>of()
-                : List.of(text(left) + ". It stays; remove it yourself: " + node.remedy());
+                : List.of(text(left) + ". Cleanup was skipped; finish it manually: " + node.remedy());
         end(node);
         return givenUp;
     }
@@ -124,9 +120,9 @@ public final class Departures implements AutoCloseable {
     }
 
     /**
-     * Before the machine gets a place in a cluster again.
+     * Finishes a pending cleanup before the host joins or creates a cluster.
      *
-     * @throws StatusException the one that it had is not cleared away, and what holds that up
+     * @throws StatusException if the former membership cannot be cleaned up, with the reason
      */
     public void makeRoom() throws StoreException, StatusException {
         if (former.isEmpty()) {
@@ -156,11 +152,11 @@ public final class Departures implements AutoCloseable {
                 pause = Limits.ENGINE_RETRY_LONGEST;
             } while (!tried());
         } catch (InterruptedException _) {
-            // The daemon stops; its next life goes on.
+            // The daemon is stopping. The cleanup resumes when it restarts.
         }
     }
 
-    /** Whether nothing is left to do. */
+    /** Makes one cleanup attempt and returns whether nothing is left. */
     private boolean tried() throws InterruptedException {
         lock.lockInterruptibly();
         try {

@@ -8,9 +8,9 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.wire.proto.DaemonStatusReply;
 import java.util.function.Function;
 
-/** What a daemon tells of the machine's engine. */
+/** Reports the status of the host's engine. */
 final class EngineStatus {
-    /** Of a machine that has nothing there. */
+    /** A placeholder owner for a host that is in no cluster. */
     private static final Owner NOBODY = new Owner(new ClusterId("none"), new NodeId("none"));
 
     private EngineStatus() {}
@@ -23,7 +23,7 @@ final class EngineStatus {
         }
     }
 
-    /** Whether this machine is in a Docker swarm as well; not where no engine answers. */
+    /** Returns whether the engine is in swarm mode; false if it is unreachable. */
     static boolean isInDockerSwarm(Function<Owner, ContainerRuntime> engines) {
         try (var runtime = engines.apply(NOBODY)) {
             return runtime.describe().swarm();
@@ -32,7 +32,7 @@ final class EngineStatus {
         }
     }
 
-    /** For a machine that is in no cluster: whether it could run anything is seen before it joins one. */
+    /** For a host that is in no cluster, so that engine problems are visible before it joins. */
     static void add(DaemonStatusReply.Builder reply, Function<Owner, ContainerRuntime> engines) {
         try (var runtime = engines.apply(NOBODY)) {
             add(reply, runtime);

@@ -16,22 +16,22 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Whether packets of containers pass between a machine that has just joined and the others: behind NAT or a firewall they do
- * not, although the managers reach each other.
+ * Checks overlay network connectivity between a node that has just joined and the other nodes. NAT or a firewall can
+ * block it even though the node reaches the managers.
  */
 final class FirstPackets {
     private final NodeId self;
     private final ManagerChannels managers;
     private final Supplier<Optional<Boolean>> others;
 
-    /** {@code others}: whether the managers have told this node of others elsewhere; empty until they have said either. */
+    /** {@code others} supplies whether there are other nodes to reach; empty until the managers have sent that. */
     FirstPackets(NodeId self, ManagerChannels managers, Supplier<Optional<Boolean>> others) {
         this.self = self;
         this.managers = managers;
         this.others = others;
     }
 
-    /** What whoever had the machine join should know; empty where all is well, and where it cannot be found out now. */
+    /** Returns a warning for the operator; empty if connectivity works or cannot be checked now. */
     Optional<String> warning() throws InterruptedException {
         long end = System.nanoTime() + MemberLimits.FIRST_PACKETS.toNanos();
         long known = System.nanoTime() + MemberLimits.FIRST_PICTURE.toNanos();
@@ -61,7 +61,7 @@ final class FirstPackets {
                             .setNodeId(self.value())
                             .build()));
         } catch (StatusRuntimeException failure) {
-            // An older manager does not know how: no ways are no trouble.
+            // An older manager does not support the probe. Treat that as success.
             return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                     ? Optional.of(ProbeNodesReply.newBuilder()
                             .addWays(NodeWayMessage.getDefaultInstance())
@@ -70,7 +70,7 @@ final class FirstPackets {
         }
     }
 
-    /** Of the ways on which containers' packets are lost; the doctor says more. */
+    /** Returns a warning about the network paths that lose container packets. {@code doctor} gives details. */
     private Optional<String> text(ProbeNodesReply reply) {
         var lost = new TreeSet<String>();
         for (var way : reply.getWaysList()) {
@@ -88,9 +88,6 @@ final class FirstPackets {
                 .collect(Collectors.joining(", "));
         return lost.isEmpty()
                 ? Optional.empty()
-                : Optional.of("packets between containers do not pass between this machine and " + names
-                        + ". UDP port " + reply.getPort() + " must be open both ways between all machines of the swarm;"
-                        + " behind NAT, join with --data-path-addr and an address that the others reach. stackctl doctor"
-                        + " on a manager says more");
+                : Optional.of("overlay network traffic does not pass between this node and " + names + ". Open UDP port " + reply.getPort() + " in both directions between all nodes. Behind NAT, join with --data-path-addr and an address " + "that the other nodes can reach. For details, run stackctl doctor on a manager");
     }
 }

@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Who keeps a mounted folder busy: processes that have a file there open, or stand in it. */
+/** Finds the processes that keep a mount busy through an open file, working directory or root directory. */
 final class FolderUsers {
     private static final Path PROCESSES = Path.of("/proc");
 
-    /** Processes that are named; the others are counted. */
+    /** The number of processes listed by name. The rest are only counted. */
     private static final int NAMED = 5;
 
     private FolderUsers() {}
 
-    /** Such as {@code process 4711 (bash)}; empty when nobody is found. */
+    /** Returns a list such as {@code process 4711 (bash)}; empty if none is found. */
     static String of(Path folder) {
         var users = new ArrayList<String>();
         for (var process : entries(PROCESSES)) {
@@ -36,7 +36,7 @@ final class FolderUsers {
                 || entries(process.resolve("fd")).stream().anyMatch(open -> pointsInto(open, folder));
     }
 
-    /** A process may end while it is looked at, and then it uses nothing. */
+    /** A process may exit during the check, in which case it uses nothing. */
     private static boolean pointsInto(Path link, Path folder) {
         try {
             return Files.readSymbolicLink(link).startsWith(folder.toRealPath());

@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What is left on this machine of a node that has no place in its cluster any more: containers and networks at the engine, the
- * memory that held its secrets, and its files. Each step can be done again and again.
+ * The resources left on this host by a node that no longer belongs to its cluster: containers, networks, the secrets
+ * tmpfs and data files. Every cleanup step is idempotent.
  *
- * @param identity empty when only files are left
+ * @param identity empty if only files are left
  */
 record FormerNode(
         NodeConfig config,
@@ -28,7 +28,7 @@ record FormerNode(
         Departure departure,
         Optional<NodeIdentity> identity) {
 
-    /** Empty for a machine without one. */
+    /** Returns empty if no departure is recorded. */
     static Optional<FormerNode> find(NodeConfig config, Function<Owner, ContainerRuntime> engines)
             throws StoreException {
         var departure = Departure.read(config.dataDirectory());
@@ -42,16 +42,16 @@ record FormerNode(
         return departure.reason() == Departure.Reason.REMOVED;
     }
 
-    /** Whether it has a log that its cluster may want back; only its operator throws that away. */
+    /** Whether the node has a Raft log that its cluster may still need. Only an operator may delete it. */
     boolean keepsLog() {
         return removed() && Files.exists(config.dataDirectory().resolve(Membership.RAFT));
     }
 
     /**
-     * Ends and removes what it runs, and takes its secrets out of the memory.
+     * Stops and removes the node's containers and networks, and unmounts its secrets.
      *
-     * @param grace for containers to stop by themselves
-     * @return what cannot be had away now, and why
+     * @param grace the stop grace period for containers
+     * @return what could not be removed, with reasons
      */
     List<String> clear(Duration grace) {
         var left = new ArrayList<String>();
@@ -72,13 +72,16 @@ record FormerNode(
             new Firewall(node.node()).remove();
             return left;
         } catch (IOException failure) {
-            return List.of("the firewall's table (" + failure.getMessage() + ")");
+            return List.of("the nftables table (" + failure.getMessage() + ")");
         } catch (RuntimeFailure failure) {
-            return List.of(failure.text() + "; containers of this node may run there still");
+            return List.of(failure.text() + "; this node's containers may still be running");
         }
     }
 
-    /** Its log, keys and certificates go, and who it was last of all: until then its containers can be found. */
+    /**
+     * Deletes the Raft log, keys and certificates. The identity is deleted separately and last, because it is needed to
+     * find the containers.
+     */
     void forgetData() throws StoreException {
         DataFiles.wipe(config.dataDirectory());
     }
@@ -87,22 +90,17 @@ record FormerNode(
         DataFiles.forgetNode(config.dataDirectory());
     }
 
-    /** What an operator does who does not want to wait for the engine. */
+    /** Returns the command that removes the containers manually. */
     String remedy() {
         return identity.map(
                         node -> "docker rm -f $(docker ps -aq --filter label=" + Labels.NODE + "=" + node.node() + ")")
                 .orElse("");
     }
 
-    /** What this machine is told to be, for whoever asks it. */
+    /** Returns the message for clients that call this host. */
     String told() {
         return removed()
-                ? "This node was removed from its swarm (" + departure.at().truncatedTo(ChronoUnit.SECONDS)
-                        + ") and ends what it ran there. "
-                        + (keepsLog()
-                                ? "It was a manager, and has its log still: stackctl swarm leave throws that away. Then join"
-                                        + " anew with: stackctl swarm join"
-                                : "To take it in again: stackctl swarm join")
+                ? "This node was removed from its swarm (" + departure.at().truncatedTo(ChronoUnit.SECONDS) + "), and its tasks are being shut down. " + (keepsLog() ? "It was a manager and still has its Raft log. Delete the log with stackctl swarm leave, then " + "rejoin with: stackctl swarm join" : "To rejoin, run: stackctl swarm join")
                 : "This node has left its swarm.";
     }
 }

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What the machine says of itself. */
+/** Reads properties of the host. */
 public final class Host {
     private static final Path HOSTNAME = Path.of("/proc/sys/kernel/hostname");
 
     private Host() {}
 
-    /** The kernel's host name; asking no resolver, which may hang. */
+    /** Returns the kernel's hostname without a DNS lookup, which could hang. */
     public static String name() {
         try {
             return Files.readString(HOSTNAME).strip();

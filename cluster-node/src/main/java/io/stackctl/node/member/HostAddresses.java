@@ -13,14 +13,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Under which address other nodes reach this machine. Docker's rules, but that the way to the world decides. */
+/**
+ * Resolves the node's advertise, listen and data path addresses. Follows Docker's rules, except that the default route
+ * decides between several interfaces.
+ */
 public final class HostAddresses {
     private static final Path INTERFACES = Path.of("/sys/class/net");
     private static final String LOOPBACK = "127.0.0.1";
 
     private HostAddresses() {}
 
-    /** The user named something that cannot be advertised; the message says why and what helps. */
+    /** Thrown if an address is invalid or ambiguous. The message gives the reason and the remedy. */
     static final class Unclear extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -32,10 +35,11 @@ public final class HostAddresses {
     private record Found(String face, String address) {}
 
     /**
-     * What the machine advertises.
+     * Resolves the advertise address.
      *
-     * @param said by the user: an address or an interface, perhaps with a port; empty to have one chosen
-     * @param listen where the node will listen; its port is the default, and its host when it is one address
+     * @param said the user's address or interface, with an optional port; empty to choose automatically
+     * @param listen the listen address, which supplies the default port, and the default host if it is a specific
+     *     address
      */
     static PeerAddress advertised(String said, PeerAddress listen) throws Unclear {
         if (said.isEmpty()) {
@@ -43,7 +47,7 @@ public final class HostAddresses {
         }
         var parsed = PeerAddress.parse(said).filter(address -> !address.host().isEmpty());
         if (parsed.isEmpty()) {
-            throw new Unclear("invalid advertise address " + said + ": IP or interface, perhaps with :PORT");
+            throw new Unclear("invalid advertise address " + said + ": expected an IP address or interface, with an optional :PORT");
         }
         boolean withPort = said.matches(".*[^:]:\\d+") || said.matches("\\[.*]:\\d+");
         var address = withPort ? parsed.get() : new PeerAddress(parsed.get().host(), listen.port());
@@ -57,14 +61,17 @@ public final class HostAddresses {
         return address;
     }
 
-    /** Where the node listens: an address or an interface, perhaps with a port; empty for all and docker's port. */
+    /**
+     * Resolves the listen address from an address or interface with an optional port. Empty means all addresses and
+     * Docker's default port.
+     */
     static PeerAddress listening(String said) throws Unclear {
         if (said.isEmpty()) {
             return new PeerAddress("0.0.0.0", PeerAddress.DEFAULT_PORT);
         }
         var parsed = PeerAddress.parse(said)
                 .orElseThrow(() ->
-                        new Unclear("invalid listen address " + said + ": IP or interface, perhaps with" + " :PORT"));
+                        new Unclear("invalid listen address " + said + ": expected an IP address or interface, with an optional :PORT"));
         if (parsed.host().isEmpty()) {
             return parsed.withHost("0.0.0.0");
         }
@@ -72,8 +79,8 @@ public final class HostAddresses {
     }
 
     /**
-     * Where packets for containers come: an address of this machine, or an interface, which may get another address later; empty for
-     * the advertised address.
+     * Validates the data path address: a host address, or an interface whose address may change later. Empty means the
+     * advertise address.
      */
     static String dataPath(String said) throws Unclear {
         if (said.isEmpty()) {
@@ -81,8 +88,7 @@ public final class HostAddresses {
         }
         var address = face(said).isEmpty() ? said : of(said);
         if (!isOne(address) || all().stream().noneMatch(own -> own.address.equals(address))) {
-            throw new Unclear("invalid data path address " + said
-                    + ": give an IPv4 address of this machine, or the name of one of its interfaces");
+            throw new Unclear("invalid data path address " + said + ": specify an IPv4 address or interface name of this host");
         }
         return said;
     }
@@ -131,12 +137,12 @@ public final class HostAddresses {
         }
     }
 
-    /** Those of this machine that others may know it by. */
+    /** Returns the host's addresses by which others may reach it. */
     public static List<String> own() {
         return all().stream().map(Found::address).toList();
     }
 
-    /** Bridges and what hangs on them belong to containers. */
+    /** Skips bridges and their ports, which belong to containers. */
     private static List<Found> all() {
         var found = new ArrayList<Found>();
         try {

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The managers as this node's agent finds them: the one that was named as the leader, else the one on this very machine,
- * else any. The one on this machine may have lost the others and know no leader: then another is asked, and it again. The
- * list is on disk, so that a node finds them after a restart.
+ * Selects the manager for this node's agent: the reported leader, then the local manager, then any other. If the local
+ * manager knows no leader, another manager is tried before the local manager is tried again. The list is saved to disk
+ * so that the node finds the managers after a restart.
  */
 public final class KnownManagers implements ManagerChannels, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KnownManagers.class);
@@ -35,15 +35,15 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     private Optional<PeerAddress> leader = Optional.empty();
     private Optional<PeerAddress> dialled = Optional.empty();
     private Optional<ManagedChannel> channel = Optional.empty();
-    /** The manager on this machine was asked last, and knows no leader. */
+    /** Whether the local manager was tried last and knows no leader. */
     private boolean homeIsLost;
-    /** Where the managers reach this node: to ask itself by the network tells nothing new. */
+    /** This node's own address, which is skipped because the local manager is tried directly. */
     private Optional<PeerAddress> own = Optional.empty();
 
     /**
-     * @param file where the list is kept
+     * @param file where the list is stored
      * @param dialer empty while the node has no certificate
-     * @param home to the manager on this machine; owned from now on
+     * @param home the channel to the local manager, which this object takes ownership of
      */
     public KnownManagers(
             Path file, Supplier<Optional<Dialer>> dialer, Optional<ManagedChannel> home, Consumer<Standing> onStanding)
@@ -55,13 +55,13 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
         this.addresses = Files.exists(file) ? parsed(Files.readAllLines(file)) : List.of();
     }
 
-    /** Keeps the list for a node that has just joined. */
+    /** Saves the list for a node that has just joined. */
     public static void write(Path file, List<PeerAddress> addresses) throws IOException {
         Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
         Files.write(file, addresses.stream().map(PeerAddress::toString).toList());
     }
 
-    /** Where managers are, HOST:PORT, as this node was told last. */
+    /** Returns the last known manager addresses, as HOST:PORT. */
     public synchronized List<String> known() {
         return addresses.stream().map(PeerAddress::toString).toList();
     }
@@ -72,15 +72,18 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
             dialled = target();
             channel = dialled.flatMap(address -> dialer.get().map(by -> by.dial(address)));
         }
-        return channel.or(() -> home).orElseThrow(() -> new IllegalStateException("a worker knows a manager"));
+        return channel.or(() -> home).orElseThrow(() -> new IllegalStateException("a worker must know at least one manager"));
     }
 
-    /** The way to another manager, while the node has its session there; empty while it has none, or one on this machine. */
+    /**
+     * Returns the channel to the remote manager that the node has its session with; empty for no session or a local
+     * session.
+     */
     synchronized Optional<Channel> elsewhere() {
         return channel.map(Channel.class::cast);
     }
 
-    /** Empty for the manager on this machine. */
+    /** Returns empty for the local manager. */
     private Optional<PeerAddress> target() {
         if (leader.isPresent() || (home.isPresent() && !homeIsLost)) {
             return leader;
@@ -118,7 +121,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     private synchronized void take(List<PeerAddress> newest, Optional<PeerAddress> self) {
         own = self;
         if (channel.isEmpty()) {
-            // It was the manager on this machine that said so: whatever else is asked goes there as well.
+            // The message came from the local manager, so other calls can go there too.
             homeIsLost = false;
         }
         if (newest.isEmpty() || newest.equals(addresses)) {
@@ -128,7 +131,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
         try {
             write(file, newest);
         } catch (IOException failure) {
-            LOG.warn("cannot keep the list of managers: {}", failure.toString());
+            LOG.warn("cannot save the list of managers: {}", failure.toString());
         }
     }
 

@@ -11,7 +11,7 @@ import io.stackctl.wire.proto.NodeRoleMessage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** What a cluster loses with a manager that leaves; docker's words, and the way to lose nothing. */
+/** Builds the warning for a manager that is about to leave: Docker's message, plus how to leave safely. */
 public final class LeaveWarning {
     private static final String BEGINNING =
             "You are attempting to leave the swarm on a node that is participating as a manager. ";
@@ -24,7 +24,7 @@ public final class LeaveWarning {
 
     private LeaveWarning() {}
 
-    /** {@code manager}: opens a way to one. */
+    /** {@code manager} opens a channel to a manager. */
     public static String of(Supplier<ManagedChannel> manager) {
         var home = manager.get();
         try {
@@ -53,8 +53,7 @@ public final class LeaveWarning {
             return BEGINNING + LAST;
         }
         return left > all / 2
-                ? BEGINNING + "Demote it first, and the swarm loses nothing: stackctl node demote " + nodes.getSelf()
-                        + ". " + END
+                ? BEGINNING + "To leave safely, demote it first: stackctl node demote " + nodes.getSelf() + ". " + END
                 : BEGINNING + "Removing this node leaves " + left + " managers out of " + all
                         + ". Without a Raft quorum your swarm will be inaccessible. " + END;
     }

@@ -18,21 +18,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * One step after the other, each whole on the disk before the next: a new data key, locked; the certificate's key under
- * it; snapshots in the place of what older keys sealed; the end of the older keys. Which steps are left is seen from what
- * lies on the disk, so it does not matter where a daemon was killed.
+ * Each step is durable before the next begins: create a locked data key, re-encrypt the certificate's key with it,
+ * replace data encrypted with older keys by snapshots, and delete the older keys. The remaining steps are derived from
+ * the disk, so the daemon can be killed at any point.
  */
-/** Keeps a manager's disk locked as the cluster's state says, and the keys on it as new as they should be. */
+/** Applies the cluster's autolock setting to a manager's disk, and rotates its data keys. */
 final class LockKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LockKeeper.class);
     private static final byte[] CONTEXT = "stackctl certificate key".getBytes(StandardCharsets.US_ASCII);
 
-    /** What is asked of the store. */
+    /** The store operations that key rotation needs. */
     interface Store {
-        /** Waits until this manager's state is as new as any; false when it cannot be. */
+        /** Waits until this manager's state is up to date. Returns false if that cannot be confirmed. */
         boolean awaitFresh() throws InterruptedException;
 
-        /** Has what older keys sealed superseded; one step of a few. */
+        /** Takes one of several steps to replace the data encrypted with older keys. */
         void supersede() throws IOException, InterruptedException;
     }
 
@@ -46,7 +46,7 @@ final class LockKeeper implements AutoCloseable {
     private Optional<UnlockKey> wanted = Optional.empty();
     private boolean settled;
 
-    /** {@code onLocked}: runs when a key that lay in clear does so no more, and is to be replaced. */
+    /** {@code onLocked} runs when a key that was stored unencrypted is first locked, so that it can be replaced. */
     LockKeeper(DataKeys keys, CertificateFiles certificates, ControlPlane manager, Store store, Runnable onLocked) {
         this.keys = keys;
         this.certificates = certificates;
@@ -56,7 +56,7 @@ final class LockKeeper implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("lock-keeper").unstarted(this::run);
     }
 
-    /** Seals a certificate's key as the log is sealed, while the manager's disk is locked. */
+    /** Encrypts the certificate's key with the Raft log's keys while autolock is on. */
     static KeySeal seal(DataKeys keys) {
         return new KeySeal() {
             @Override
@@ -103,7 +103,7 @@ final class LockKeeper implements AutoCloseable {
                 var state =
                         manager.after(last, keys.hasOlder() ? MemberLimits.KEY_STEP : MemberLimits.CONNECTION_CHECK);
                 last = state.revision();
-                // A manager that starts goes through what was before: locks of then are not to be put on, or taken off.
+                // A starting manager replays old entries, whose lock settings must not be applied.
                 if (!settled(state) && store.awaitFresh()) {
                     follow(manager.state());
                 }
@@ -113,7 +113,7 @@ final class LockKeeper implements AutoCloseable {
                 }
             }
         } catch (InterruptedException _) {
-            // This manager stops.
+            // The manager is stopping.
         }
     }
 
@@ -130,7 +130,7 @@ final class LockKeeper implements AutoCloseable {
         return wanted;
     }
 
-    /** Locks as the state says, which is the newest; when this returns, it is on the disk. */
+    /** Applies the lock setting of this state, which must be up to date. The change is on disk when this returns. */
     synchronized void follow(ClusterState state) {
         if (state.trust().isEmpty()) {
             return;
@@ -141,7 +141,7 @@ final class LockKeeper implements AutoCloseable {
             if (!next.equals(keys.lock())) {
                 settled = false;
                 keys.relock(next);
-                LOG.info("the data of this manager is {}", next.isPresent() ? "locked" : "no longer locked");
+                LOG.info("this manager's data is {}", next.isPresent() ? "locked" : "no longer locked");
             }
             certificates.reseal();
             settled = true;
@@ -149,7 +149,7 @@ final class LockKeeper implements AutoCloseable {
                 onLocked.run();
             }
         } catch (IOException | TrustException failure) {
-            LOG.warn("the data of this manager cannot be locked as it should be: {}", failure.getMessage());
+            LOG.warn("cannot apply the autolock setting to this manager's data: {}", failure.getMessage());
         }
     }
 
@@ -159,11 +159,11 @@ final class LockKeeper implements AutoCloseable {
                 store.supersede();
             }
         } catch (IOException failure) {
-            LOG.warn("older keys of this manager cannot be dropped: {}", failure.getMessage());
+            LOG.warn("cannot delete this manager's old data keys: {}", failure.getMessage());
         }
     }
 
-    /** The certificate's key is under the newest one: before, no older key may go. */
+    /** Whether the certificate's key is encrypted with the newest data key. Older keys must be kept until then. */
     private synchronized boolean settledNow() {
         return settled;
     }

@@ -11,7 +11,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a manager knows and does while nobody has unlocked what it keeps. */
+/** A manager whose data has not been unlocked yet. It only enforces task leases. */
 public record LockedNode(NodeIdentity identity, ContainerRuntime runtime, Optional<LockedLeases> leases)
         implements AutoCloseable {
     public static LockedNode of(NodeConfig config, Function<Owner, ContainerRuntime> engines, NodeIdentity identity)
@@ -25,11 +25,11 @@ public record LockedNode(NodeIdentity identity, ContainerRuntime runtime, Option
                     identity, runtime, LockedLeases.keep(owner, runtime, disk, leases, InstantSource.system()));
         } catch (IOException e) {
             runtime.close();
-            throw new StoreException("cannot read what this node was last told: " + e.getMessage(), e);
+            throw new StoreException("cannot read this node's saved state: " + e.getMessage(), e);
         }
     }
 
-    /** The same node at another address. */
+    /** Returns a copy with a changed address. */
     public LockedNode at(NodeIdentity moved) {
         return new LockedNode(moved, runtime, leases);
     }

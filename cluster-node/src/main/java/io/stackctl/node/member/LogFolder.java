@@ -8,15 +8,16 @@ import io.stackctl.node.trust.CertificateFiles;
 import io.stackctl.node.trust.NodeCredentials;
 import java.io.IOException;
 
-/** The folder of a manager's log. It belongs to one incarnation of the node, and goes with it. */
+/** Prepares the Raft directory, which belongs to one incarnation of a manager. */
 final class LogFolder {
     private LogFolder() {}
 
     /**
-     * Leaves nothing there but what the node is to go on with. A worker keeps no log. One that was promoted gets all anew,
-     * and as another voter, for it has forgotten its votes; also when it never heard that it was a worker in between.
+     * Deletes the Raft directory unless the node continues as the same manager. A worker has no log. A promoted node
+     * starts with an empty log as a new voter, because it has forgotten its votes. This also applies if it never
+     * learned that it was a worker in between.
      *
-     * @return who the node is from now on
+     * @return the node's identity from now on
      */
     static NodeIdentity prepared(NodeConfig config, NodeIdentity identity, DataKeys keys, NodeCredentials own)
             throws IOException, StoreException {
@@ -27,7 +28,7 @@ final class LogFolder {
         }
         var data = config.dataDirectory();
         if (manages) {
-            // The certificate's key may be sealed with one that goes with the folder.
+            // The certificate's key may be encrypted with a data key that is deleted with the directory.
             new CertificateFiles(data.resolve(Membership.CERTIFICATES)).write(own);
         }
         DurableFiles.remove(data.resolve(Membership.RAFT));
@@ -35,7 +36,7 @@ final class LogFolder {
         if (!manages) {
             return identity;
         }
-        // Last: until then the next start does it all again.
+        // Write this last, so that an interrupted attempt is repeated on the next start.
         var next = identity.as(incarnation);
         next.write(data);
         return next;

@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a manager has beside its agent: the log, the ways to the other managers, what decides over it all, and the lock of its
- * disk.
+ * The components that a manager runs in addition to its agent: the Raft log, the channels to other managers, the
+ * control plane and autolock.
  */
 final class ManagerRole implements AutoCloseable {
     private final NodeIdentity identity;
@@ -39,9 +39,9 @@ final class ManagerRole implements AutoCloseable {
     private final LockKeeper locks;
 
     /**
-     * Opens nothing yet.
+     * Creates the components without starting them.
      *
-     * @param files where the certificate lies on the disk
+     * @param files where the certificate is stored
      */
     ManagerRole(
             NodeConfig config,
@@ -60,7 +60,7 @@ final class ManagerRole implements AutoCloseable {
                 config.dataDirectory().resolve(Membership.PEERS));
         var self = new Peer(identity.node(), identity.incarnation());
         var folder = config.dataDirectory().resolve(Membership.RAFT);
-        // A node that has no certificate yet is founding its cluster.
+        // A node without a certificate is initializing a new cluster.
         this.store = certificate.credentials().isEmpty()
                 ? RaftStore.ofFounder(folder, keys, self, peers, fatal)
                 : RaftStore.ofJoiner(folder, keys, self, peers, fatal);
@@ -74,7 +74,7 @@ final class ManagerRole implements AutoCloseable {
         this.locks = new LockKeeper(keys, files, control, LockKeeper.over(store), certificate::renewNow);
     }
 
-    /** Where a node is reached, by the state. */
+    /** Returns a node's address according to the cluster state. */
     private Optional<String> address(NodeId node) {
         return control.state()
                 .nodes()
@@ -96,27 +96,26 @@ final class ManagerRole implements AutoCloseable {
         return control.state();
     }
 
-    /** For callers on this machine. */
+    /** The services for local callers. */
     List<BindableService> services() {
         return control.services();
     }
 
-    /** Makes a new cluster; when this returns, other machines can join it. */
+    /** Initializes a new cluster. Other nodes can join it once this returns. */
     InitClusterReply found(FoundCluster request, NodeEndpoint endpoint) throws StatusException, InterruptedException {
         control.found(request, LeaderLimits.FIRST_ELECTION);
-        // Before the key is handed out: from then on it is needed, however this daemon ends.
+        // Lock before returning the unlock key, so that the key is required from then on even after a crash.
         locks.follow(control.state());
         if (!endpoint.awaitOpen(LeaderLimits.FIRST_ELECTION)) {
             throw Status.FAILED_PRECONDITION
-                    .withDescription("the swarm is initialized, but cannot listen on " + identity.listen()
-                            + " yet; the daemon's log says why")
+                    .withDescription("the swarm is initialized, but the daemon cannot listen on " + identity.listen() + " yet; see the daemon's log for the cause")
                     .asException();
         }
         awaitOwnNode();
         return ReturnReplies.founded(identity, control.state());
     }
 
-    /** So that a deploy that follows at once knows a node, and is refused if its tasks fit none. */
+    /** Waits until this node is ready, so that an immediate deploy can check whether its tasks fit. */
     private void awaitOwnNode() throws InterruptedException {
         long end = System.nanoTime() + MemberLimits.OWN_NODE.toNanos();
         var state = control.state();
@@ -132,27 +131,28 @@ final class ManagerRole implements AutoCloseable {
                 .isPresent();
     }
 
-    /** The answer to a restore, once this manager leads its cluster and other machines can join it. */
+    /** Returns the reply to a restore once this manager is the leader and other nodes can join. */
     RestoreClusterReply restored(ClusterRestore.Restored restored, NodeEndpoint endpoint)
             throws StatusException, InterruptedException {
         if (!control.awaitLeading(LeaderLimits.FIRST_ELECTION) || !endpoint.awaitOpen(LeaderLimits.FIRST_ELECTION)) {
             throw Status.UNAVAILABLE
                     .withDescription(
-                            "the cluster is restored, and its manager is not up yet; the daemon's log says why")
+                            "the cluster was restored, but its manager is not ready yet; see the daemon's log for the cause")
                     .asException();
         }
         return ReturnReplies.restored(identity, restored);
     }
 
-    /** Goes on as the only manager. */
+    /** Continues the cluster with this node as the only manager. */
     RecoverClusterReply recover(RequestId id) throws StatusException, InterruptedException {
         var gone = control.recover(id);
-        // Those that are gone may be back before this daemon starts again: it has to know then that they are.
+        // Save the state now. The dropped managers may return before this daemon restarts, and it must then know that
+        // they were dropped.
         store.keepState();
         return ReturnReplies.recovered(identity, gone, control.state());
     }
 
-    /** To be closed before the node's endpoint: handing over the lead needs it. */
+    /** Call before closing the node's endpoint, which the leadership transfer needs. */
     @Override
     public void close() {
         locks.close();

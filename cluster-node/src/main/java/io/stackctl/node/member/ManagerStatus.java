@@ -8,7 +8,7 @@ import io.stackctl.node.control.api.ClusterDescription;
 import io.stackctl.wire.proto.DaemonStatusReply;
 import java.util.concurrent.TimeUnit;
 
-/** What a manager's daemon says of its cluster. */
+/** Adds cluster information to a manager's daemon status. */
 final class ManagerStatus {
     private ManagerStatus() {}
 
@@ -31,7 +31,7 @@ final class ManagerStatus {
         try {
             reply.setCluster(ClusterDescription.of(state));
         } catch (StatusException notFounded) {
-            // There is nothing to tell of it yet.
+            // The cluster is not initialized yet.
         }
     }
 }

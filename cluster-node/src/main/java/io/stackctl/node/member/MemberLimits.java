@@ -2,37 +2,39 @@ package io.stackctl.node.member;
 
 import java.time.Duration;
 
-/** How patient a member is with its cluster and its own ports. */
+/** Timeouts and intervals for cluster membership. */
 public final class MemberLimits {
     private MemberLimits() {}
 
-    /** How long the containers of a node that leaves may take to stop; then they are killed. The tool waits for longer. */
+    /** How long a leaving node's containers may take to stop before they are killed. The CLI waits longer than this. */
     public static final Duration LEAVE_WAIT = Duration.ofSeconds(60);
 
-    /** Between two tries to have what older keys sealed superseded by snapshots. */
+    /** The interval between attempts to replace data encrypted with older keys by snapshots. */
     public static final Duration KEY_STEP = Duration.ofSeconds(2);
 
-    /** How long a manager waits until its state is known to be the newest. */
+    /** How long a manager waits to confirm that its state is up to date. */
     public static final Duration FRESH_WAIT = Duration.ofSeconds(5);
 
-    /** How often the connections of nodes are held against the clock. */
+    /** The interval between checks of node connections for expired certificates. */
     public static final Duration CONNECTION_CHECK = Duration.ofSeconds(30);
 
-    /** How long a machine that joins waits for packets to pass between it and the others, */
+    /** How long a joining node waits for overlay network connectivity to the other nodes. */
     static final Duration FIRST_PACKETS = Duration.ofSeconds(8);
 
-    /** with such pauses, since the others hear of it one after the other. */
+    /** The interval between connectivity checks, because the other nodes learn about the new node one by one. */
     static final Duration FIRST_PACKETS_PAUSE = Duration.ofMillis(400);
 
-    /** How long one question may take: several nodes are asked. */
+    /** The timeout for one connectivity check, which involves several nodes. */
     static final Duration FIRST_PACKETS_CALL = Duration.ofSeconds(20);
 
-    /** How long managers may take to tell a new node of the others. */
+    /** How long a new node waits for the managers to tell it about the other nodes. */
     static final Duration FIRST_PICTURE = Duration.ofSeconds(5);
 
-    /** How long until a port that could not be had is tried again. */
+    /** The delay before retrying a port that could not be opened. */
     public static final Duration PORT_RETRY = Duration.ofSeconds(1);
 
-    /** How long a new cluster waits for its first node: an engine that hangs keeps nobody from founding one. */
+    /**
+     * How long a new cluster waits for its first node to be ready, so that a hung engine cannot block initialization.
+     */
     static final Duration OWN_NODE = Duration.ofSeconds(5);
 }

@@ -60,7 +60,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** A daemon's place in a cluster: its agent, its names and ports, and its part as a manager. Starts and ends them in order. */
+/**
+ * The components of a daemon that belongs to a cluster: the agent, DNS and load balancing, and the manager role. Starts
+ * and stops them in order.
+ */
 public final class Membership implements AutoCloseable {
     public static final String RAFT = "raft";
     static final String AGENT = "agent";
@@ -83,12 +86,12 @@ public final class Membership implements AutoCloseable {
     private final Agent agent;
     private final List<Runnable> ends = new CopyOnWriteArrayList<>();
 
-    /** Hears what the cluster makes of this node; a membership must not be ended on the thread that tells. */
+    /** Receives membership changes. The membership must not be closed on the calling thread. */
     interface Changes {
-        /** It has another role. */
+        /** The node's role has changed. */
         void role(Node.Role role);
 
-        /** It does not belong to the cluster any more. */
+        /** The node was removed from the cluster. */
         void removed(NodeId node);
     }
 
@@ -156,7 +159,7 @@ public final class Membership implements AutoCloseable {
         this.endpoint = new NodeEndpoint(identity, loops, certificates, certificate, control, renewal, news);
     }
 
-    /** What the certificate says; a node that has none yet is founding its cluster. */
+    /** Reads the role from the certificate. A node without a certificate is initializing a new cluster. */
     private static boolean manages(Optional<NodeCredentials> found) {
         return found.map(own -> own.certificate().role() == Node.Role.MANAGER).orElse(true);
     }
@@ -205,37 +208,37 @@ public final class Membership implements AutoCloseable {
         return new CertificateFiles(config.dataDirectory().resolve(CERTIFICATES), LockKeeper.seal(keys));
     }
 
-    /** From the moment on that other nodes can reach this one, for whoever may manage the cluster. */
+    /** Serves an operator service on the node's port once the port is open. */
     public void alsoServe(BindableService service) {
         endpoint.alsoServe(service);
     }
 
-    /** Before this node's part as a manager ends. */
+    /** Registers an action to run before the manager role stops. */
     public void beforeEnd(Runnable end) {
         ends.add(end);
     }
 
-    /** What this node shows, and whom it believes; empty until it has a certificate. */
+    /** The node's certificate and trusted roots; empty until it has a certificate. */
     public Optional<NodeCredentials> credentials() {
         return certificate.credentials();
     }
 
-    /** What is wrong with the node's certificate, and what helps. */
+    /** Describes any problem with the node's certificate, and the remedy. */
     public Optional<String> problem() {
         return certificate.problem();
     }
 
-    /** The node's certificate, when it holds no longer. */
+    /** Returns the node's certificate if it is no longer valid. */
     public Optional<NodeCertificate> endedCertificate() {
         return certificate.ended();
     }
 
-    /** Serves what the node was last told, then takes its part in the cluster. */
+    /** Resumes the saved desired node state, then starts taking part in the cluster. */
     public void start() throws StoreException {
         try {
             agent.start();
         } catch (IOException e) {
-            throw new StoreException("cannot read what this node was last told: " + e.getMessage(), e);
+            throw new StoreException("cannot read this node's saved state: " + e.getMessage(), e);
         }
         if (manager.isPresent()) {
             manager.get().start();
@@ -253,32 +256,32 @@ public final class Membership implements AutoCloseable {
         return manager.map(ManagerRole::control);
     }
 
-    /** Where other nodes reach this one, HOST:PORT. */
+    /** The address at which other nodes reach this node, as HOST:PORT. */
     public String address() {
         return certificate.reachedAt().orElse(identity.address().toString());
     }
 
-    /** A manager's, for callers on this machine. */
+    /** The manager's services for local callers; empty on a worker. */
     public List<BindableService> services() {
         return manager.map(ManagerRole::services).orElse(List.of());
     }
 
-    /** Makes a new cluster; when this returns, other machines can join it. */
+    /** Initializes a new cluster. Other nodes can join it once this returns. */
     public InitClusterReply found(FoundCluster request) throws StatusException, InterruptedException {
         return manager.orElseThrow().found(request, endpoint);
     }
 
-    /** The answer to a restore, once this manager leads its cluster and other machines can join it. */
+    /** Returns the reply to a restore once this manager is the leader and other nodes can join. */
     public RestoreClusterReply restored(ClusterRestore.Restored restored) throws StatusException, InterruptedException {
         return manager.orElseThrow().restored(restored, endpoint);
     }
 
-    /** Goes on as the only manager. */
+    /** Continues the cluster with this node as the only manager. */
     public RecoverClusterReply recover(RequestId id) throws StatusException, InterruptedException {
         return manager.orElseThrow().recover(id);
     }
 
-    /** Whether the node has a cluster; a manager without the first transaction was stopped in the middle of its init. */
+    /** Whether the cluster is initialized. A manager without the first transaction was stopped during init. */
     public boolean founded() {
         return manager.map(role -> role.state().settings().id().isPresent()).orElse(true);
     }
@@ -308,7 +311,7 @@ public final class Membership implements AutoCloseable {
         EngineStatus.add(reply, runtime);
     }
 
-    /** Has what this node runs stop in its own time, then ends. What is left by then is for {@link Departures}. */
+    /** Stops the node's tasks gracefully, then closes. {@link Departures} removes whatever is left. */
     public void leave() throws InterruptedException {
         agent.leave();
         closeManager();

@@ -9,27 +9,27 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Carries out what the cluster makes of this node, on threads of their own: the membership that tells it has to end first.
+ * Applies role changes and removals on separate threads, because the membership that reports them must be closed first.
  *
- * @param ready open from the moment on that the daemon knows its cluster
+ * @param ready opens once the daemon knows its cluster
  * @param lock guards joining and leaving
  */
 public record MembershipChanges(
         CountDownLatch ready, ReentrantLock lock, FatalExit fatal, Change<Node.Role> onRole, Change<NodeId> onRemoved)
         implements Membership.Changes {
-    /** A step of the daemon, under the lock. */
+    /** A change that the daemon applies while holding the lock. */
     public interface Change<T> {
         void to(T next) throws StoreException, InterruptedException;
     }
 
     @Override
     public void role(Node.Role role) {
-        make("go on as a " + role.name().toLowerCase(Locale.ROOT), onRole, role);
+        make("switch to the " + role.name().toLowerCase(Locale.ROOT) + " role", onRole, role);
     }
 
     @Override
     public void removed(NodeId node) {
-        make("end what this node runs, which was removed", onRemoved, node);
+        make("shut down this node's tasks after its removal", onRemoved, node);
     }
 
     private <T> void make(String what, Change<T> change, T next) {

@@ -23,14 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The ways from a manager to the others: two channels to each, dialled anew when its address changes. An address is what
- * the other said of itself when it called, unless the state says another since, else what the state says, else what this
- * daemon knew when it ran last: managers that start all at once know no state before one of them has reached another.
+ * Maintains two channels from this manager to each other manager, and redials when an address changes.
+ *
+ * <p>The preferred address is the one that the peer announced when it called, unless the state has changed it since.
+ * Next comes the address in the state, and last the address saved by the previous run of the daemon. The saved address
+ * is needed when all managers start at once, because they have no state until they reach each other.
  */
 final class NodeChannels implements PeerChannels, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeChannels.class);
 
-    /** A channel that failed is tried again at the next call, but not more often than this. */
+    /** A failed channel is retried on the next call, but at most once per this interval. */
     private static final Duration DIAL_AGAIN = Duration.ofMillis(500);
 
     private final NodeIdentity identity;
@@ -42,12 +44,12 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
     private final Map<NodeId, Way> ways = new HashMap<>();
     private boolean closed;
 
-    /** {@code stated}: what the state said when the node itself was heard. */
+    /** {@code stated} is the address that the state had when the node announced its own. */
     private record Heard(PeerAddress address, Optional<PeerAddress> stated) {}
 
-    /** {@code triedAt}: when a failed channel was last made to try again. */
+    /** {@code triedAt} is when a failed channel was last told to reconnect. */
     private record Way(PeerAddress address, ManagedChannel bulk, ManagedChannel urgent, AtomicLong triedAt) {
-        /** By itself gRPC would wait ever longer, up to two minutes; a manager that is back is wanted at once. */
+        /** Resets gRPC's backoff, which grows to two minutes, so that a returning manager is reached immediately. */
         void hurry() {
             long now = System.nanoTime();
             if ((failed(bulk) || failed(urgent)) && now - triedAt.get() > DIAL_AGAIN.toNanos()) {
@@ -69,8 +71,8 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
 
     /**
      * @param dialer empty while this node has no certificate
-     * @param addresses by the state, HOST:PORT
-     * @param file where addresses are kept from one life of the daemon to the next: lines of a node and an address
+     * @param addresses looks up a node's HOST:PORT in the state
+     * @param file stores the addresses across daemon restarts, one node ID and address per line
      */
     NodeChannels(
             NodeIdentity identity,
@@ -93,7 +95,10 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
         this.addresses = addresses;
     }
 
-    /** Never the one in the state, which this manager may have had before it moved: without a host the others see it. */
+    /**
+     * Never uses the address in the state, which may predate a move. If the host is empty, peers use the source
+     * address.
+     */
     @Override
     public String ownAddress() {
         return identity.address().toString();
@@ -174,7 +179,7 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
                             .toList());
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failure) {
-            LOG.warn("cannot keep the address of manager {}: {}", node, failure.toString());
+            LOG.warn("cannot save the address of manager {}: {}", node, failure.toString());
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sees to it that nothing of a cluster stays at the engine of a node that leaves: nobody would look after it any more. */
+/** Removes a leaving node's containers and networks from the engine, because nothing would manage them afterward. */
 final class NodeCleanup {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCleanup.class);
     private static final Duration LOOK = Duration.ofMillis(100);
@@ -23,7 +23,7 @@ final class NodeCleanup {
         this.runtime = runtime;
     }
 
-    /** Waits for what ends in its own time, until nothing is left or the limit is over. */
+    /** Waits until the graceful shutdown has removed everything, or until the timeout. */
     void await(Duration limit) throws InterruptedException {
         if (!answers()) {
             return;
@@ -34,7 +34,7 @@ final class NodeCleanup {
         }
     }
 
-    /** Asked first, for an engine that hangs would take all other calls for minutes. */
+    /** Checked first, because a hung engine would block each other call for minutes. */
     private boolean answers() {
         try {
             runtime.describe();
@@ -44,7 +44,7 @@ final class NodeCleanup {
         }
     }
 
-    /** An engine that does not answer has nothing that we could wait for. */
+    /** If the engine is unreachable, there is nothing to wait for. */
     private boolean gone() {
         try {
             return runtime.containers().isEmpty() && runtime.networks().isEmpty();
@@ -53,30 +53,30 @@ final class NodeCleanup {
         }
     }
 
-    /** Stops all at once, on a node without anything else that would. */
+    /** Stops all containers concurrently, for a node that has no worker to do it. */
     void stop(Duration grace) {
         try (var calls = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var container : runtime.containers()) {
                 calls.execute(() -> new Removal(container.name(), () -> runtime.stop(container.container(), grace))
                         .failure()
-                        .ifPresent(why -> LOG.warn("cannot be stopped: {}", why)));
+                        .ifPresent(why -> LOG.warn("cannot stop container {}", why)));
             }
         } catch (RuntimeFailure failure) {
-            LOG.warn("the containers of this node cannot be stopped: {}", failure.getMessage());
+            LOG.warn("cannot stop this node's containers: {}", failure.getMessage());
         }
     }
 
     /**
-     * Kills and removes what is left, once nobody makes anything there any more.
+     * Kills and removes what is left. Call only once nothing creates containers or networks anymore.
      *
-     * @return what stays all the same, and why
+     * @return what could not be removed, with reasons
      */
     List<String> force() {
         try {
             var removals = new ArrayList<Removal>();
             for (var container : runtime.containers()) {
                 if (container.running()) {
-                    LOG.warn("container {} has not ended in its time, and is killed", container.name());
+                    LOG.warn("killing container {}: it did not stop in time", container.name());
                 }
                 removals.add(new Removal("container " + container.name(), () -> runtime.remove(container.container())));
             }
@@ -86,7 +86,7 @@ final class NodeCleanup {
                     .toList()));
             return List.copyOf(left);
         } catch (RuntimeFailure failure) {
-            return List.of("the engine does not say what this node ran (" + failure.text() + ")");
+            return List.of("cannot list this node's containers and networks (" + failure.text() + ")");
         }
     }
 
@@ -105,7 +105,7 @@ final class NodeCleanup {
         }
     }
 
-    /** All at once: one that cannot be removed, or takes long, keeps no other. What failed. */
+    /** Runs the removals concurrently, so that a slow or failed removal blocks no other. Returns the failures. */
     private static List<String> done(List<Removal> removals) {
         try (var calls = Executors.newVirtualThreadPerTaskExecutor()) {
             var ends = removals.stream()

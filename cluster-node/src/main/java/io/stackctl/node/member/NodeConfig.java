@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a daemon was started.
+ * The daemon's configuration, from its command line and environment.
  *
- * @param dataDirectory holds the node's identity, log and snapshots; survives reboots
- * @param runDirectory holds the local socket and the tmpfs of secret files; empty after a reboot
- * @param socket where the command line tool, and this node's own agent, reach the daemon
- * @param credentials where a supervisor lays secrets for the daemon; systemd's CREDENTIALS_DIRECTORY
+ * @param dataDirectory holds the node's identity, Raft log and snapshots; survives reboots
+ * @param runDirectory holds the local socket and the tmpfs for secret files; empty after a reboot
+ * @param socket where the CLI and this node's agent reach the daemon
+ * @param credentials the directory in which a supervisor passes secrets to the daemon; systemd's CREDENTIALS_DIRECTORY
  * @param engine the engine's address, such as {@code unix:///var/run/docker.sock}
- * @param metrics where metrics are served; empty for nowhere
- * @param tools where Docker's tools of other machines come; empty for nowhere
+ * @param metrics the metrics address; empty if disabled
+ * @param tools the address for remote Docker API clients; empty if disabled
  * @param safeMode as the leader, this manager serves reads, backups and removals, and reconciles nothing
  */
 public record NodeConfig(
@@ -28,7 +28,7 @@ public record NodeConfig(
         Optional<ToolAddress> tools,
         boolean safeMode) {
 
-    /** For normal operation. */
+    /** Creates a configuration without safe mode. */
     public NodeConfig(
             Path dataDirectory,
             Path runDirectory,
@@ -39,7 +39,7 @@ public record NodeConfig(
             Optional<ToolAddress> tools) {
         this(dataDirectory, runDirectory, socket, engine, credentials, metrics, tools, false);
     }
-    /** With nothing but the local sockets. */
+    /** Creates a configuration with only the local sockets. */
     public NodeConfig(Path dataDirectory, Path runDirectory, Path socket, String engine, Optional<Path> credentials) {
         this(dataDirectory, runDirectory, socket, engine, credentials, Optional.empty(), Optional.empty());
     }
@@ -50,11 +50,11 @@ public record NodeConfig(
     private static final String ENGINE = "unix:///var/run/docker.sock";
     private static final String UNIX = "unix://";
 
-    /** What reading the arguments came to. */
+    /** The result of parsing the arguments. */
     public sealed interface Parsed {
         record Valid(NodeConfig config) implements Parsed {}
 
-        /** The sentence says what is wrong and what is allowed. */
+        /** The message states the error and what is allowed. */
         record Invalid(String sentence) implements Parsed {}
 
         record Help() implements Parsed {}
@@ -65,24 +65,27 @@ public record NodeConfig(
                           [--metrics-addr [HOST:]PORT]
                           [--docker-listen [ADDRESS:]PORT [--docker-name NAME,...]] [--safe-mode]
 
-            The stackctl daemon: one on each machine, usually started by `stackctl swarm init` or by its systemd unit.
+            The stackctl daemon. Runs on every node, usually started by `stackctl swarm init` or by its systemd unit.
 
-              --data-dir DIR         identity, log and snapshots of this node (default /var/lib/stackctl)
-              --run-dir DIR          socket and secret files, gone after a reboot (default /run/stackctl)
-              --host unix://PATH     the local socket (default RUN_DIR/stackctl.sock)
-              --docker-host ADDRESS  the Docker Engine of this machine (default unix:///var/run/docker.sock)
-              --metrics-addr [HOST:]PORT  metrics for Prometheus, /healthz and /readyz; on this machine alone unless a host is given
+              --data-dir DIR         Directory for the node's identity, Raft log and snapshots (default /var/lib/stackctl)
+              --run-dir DIR          Directory for the socket and secret files, cleared on reboot (default /run/stackctl)
+              --host unix://PATH     Local socket for the CLI (default RUN_DIR/stackctl.sock)
+              --docker-host ADDRESS  Address of the local Docker Engine (default unix:///var/run/docker.sock)
+              --metrics-addr [HOST:]PORT
+                                     Serve Prometheus metrics, /healthz and /readyz; on localhost only unless HOST
+                                     is given (default: disabled)
               --docker-listen [ADDRESS:]PORT
-                                     while this is a manager, let Docker's tools in by TLS with client certificates, which
-                                     stackctl swarm client create makes (default: no port; Docker's own is 2376)
-              --docker-name NAME,... further names and addresses by which they call this machine
-              --safe-mode            on a manager: serve reads, backups and rm, and reconcile nothing; containers
-                                     keep running. For recovery from a bug that stops the managers
+                                     On a manager, serve the Docker API over mutual TLS. Create client certificates
+                                     with stackctl swarm client create (default: disabled; Docker uses port 2376)
+              --docker-name NAME,... Additional hostnames and IP addresses that Docker API clients use for this host
+              --safe-mode
+                                     On a manager, serve only reads, backups and rm, and do not reconcile. Containers
+                                     keep running. Use this to recover from a bug that stops the managers
 
-            A locked manager reads its unlock key from $CREDENTIALS_DIRECTORY/stackctl-unlock-key, where systemd puts it.
+            A locked manager reads its unlock key from $CREDENTIALS_DIRECTORY/stackctl-unlock-key, which systemd provides.
             """;
 
-    /** Reads the arguments of the process; both {@code --name value} and {@code --name=value} are understood. */
+    /** Parses the process arguments. Accepts both {@code --name value} and {@code --name=value}. */
     public static Parsed parse(String[] arguments, Map<String, String> environment) {
         var data = Optional.<String>empty();
         var run = Optional.<String>empty();
@@ -135,7 +138,7 @@ public record NodeConfig(
         }
         var wrong = own.stream().filter(name -> !ToolAddress.isName(name)).findFirst();
         if (wrong.isPresent()) {
-            return new Parsed.Invalid("--docker-name takes names and addresses of this machine, not " + wrong.get());
+            return new Parsed.Invalid("--docker-name takes hostnames or IP addresses of this host, not " + wrong.get());
         }
         var tools = listen.flatMap(address -> ToolAddress.parse(address, own));
         if (listen.isPresent() && tools.isEmpty()) {

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where other nodes reach this one: the port, and the certificate that is shown there. Opens as soon as the node has a
- * certificate; a manager that has none yet makes its own from the cluster's state.
+ * The port on which other nodes reach this node, and the certificate that it presents. Opens as soon as the node has a
+ * certificate. A manager without a certificate issues its own from the cluster state.
  */
 public final class NodeEndpoint implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeEndpoint.class);
@@ -48,9 +48,9 @@ public final class NodeEndpoint implements AutoCloseable {
     private final Thread thread;
 
     /**
-     * @param control serves by the port, for a manager
-     * @param renewal has a request certified
-     * @param listener hears of each new certificate, which may have another role
+     * @param control the control plane that serves on the port; empty on a worker
+     * @param renewal gets a signing request signed
+     * @param listener notified of each new certificate, which may have a different role
      */
     NodeEndpoint(
             NodeIdentity identity,
@@ -74,12 +74,12 @@ public final class NodeEndpoint implements AutoCloseable {
         thread.start();
     }
 
-    /** From the moment on that the port is open, for whoever may manage the cluster. */
+    /** Serves an operator service once the port is open. */
     public void alsoServe(BindableService service) {
         var _ = port.thenAccept(opened -> opened.serve(service, Access.OPERATOR));
     }
 
-    /** Waits until the port is open. False when it is not in time. */
+    /** Waits until the port is open. Returns false on timeout. */
     boolean awaitOpen(Duration limit) throws InterruptedException {
         try {
             port.get(limit.toMillis(), TimeUnit.MILLISECONDS);
@@ -87,11 +87,11 @@ public final class NodeEndpoint implements AutoCloseable {
         } catch (TimeoutException e) {
             return false;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a port is never exceptional", e);
+            throw new IllegalStateException("the port future never completes exceptionally", e);
         }
     }
 
-    /** Finds out whether the port can be had, before anything depends on it. */
+    /** Checks that the port is available before anything depends on it. */
     static void check(PeerAddress listen) throws IOException {
         try (var socket = new java.net.ServerSocket()) {
             socket.setReuseAddress(true);
@@ -118,18 +118,18 @@ public final class NodeEndpoint implements AutoCloseable {
             var opened = open(own);
             control.ifPresent(manager -> manager.serve(opened));
             port.complete(opened);
-            LOG.info("other nodes reach this one at {}", identity.address());
+            LOG.info("other nodes can reach this node at {}", identity.address());
             if (control.isPresent()) {
                 guard(opened, control.get());
             }
         } catch (InterruptedException _) {
-            // The daemon stops, or the node leaves.
+            // The daemon is stopping, or the node is leaving.
         }
     }
 
-    /** A manager's first certificate: it has the cluster's root in its state. */
+    /** Issues a manager's first certificate from the root CA in the cluster state. */
     private NodeCredentials certified() throws InterruptedException {
-        var manager = control.orElseThrow(() -> new IllegalStateException("a worker has a certificate"));
+        var manager = control.orElseThrow(() -> new IllegalStateException("a worker must have a certificate"));
         Revision seen = Revision.ZERO;
         while (true) {
             var state = manager.after(seen, MemberLimits.CONNECTION_CHECK);
@@ -163,7 +163,7 @@ public final class NodeEndpoint implements AutoCloseable {
                         InstantSource.system());
             } catch (IOException failure) {
                 if (!told) {
-                    LOG.warn("cannot listen on {}: {}; trying again", identity.listen(), failure.getMessage());
+                    LOG.warn("cannot listen on {}: {}; retrying", identity.listen(), failure.getMessage());
                     told = true;
                 }
                 TimeUnit.NANOSECONDS.sleep(MemberLimits.PORT_RETRY.toNanos());
@@ -171,7 +171,7 @@ public final class NodeEndpoint implements AutoCloseable {
         }
     }
 
-    /** Ends the connections of nodes as they lose their place, and of certificates as they expire. */
+    /** Closes the connections of nodes that lose their membership or whose certificates expire. */
     private static void guard(NodePort opened, ControlPlane manager) throws InterruptedException {
         Revision seen = Revision.ZERO;
         while (true) {
@@ -183,7 +183,8 @@ public final class NodeEndpoint implements AutoCloseable {
 
     @Override
     public void close() {
-        // What it opens at this very moment would stay open, and nobody could listen there after it.
+        // Wait for the thread: a port that it is opening right now would otherwise stay open and block the next
+        // listener.
         Threads.end(List.of(thread), Limits.CLOSE_WAIT);
         certificate.close();
         if (port.isDone()) {

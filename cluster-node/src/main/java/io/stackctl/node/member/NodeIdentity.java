@@ -13,24 +13,24 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Which node of which cluster this data folder is.
+ * The cluster and node that a data directory belongs to.
  *
- * @param incarnation as which voter it manages: it comes back as another one when its log was wiped
- * @param listen where it listens for other nodes
- * @param address where they reach it; without a host as the managers see it
- * @param dataPath where they send packets for its containers; empty for {@code address}
+ * @param incarnation the node's Raft voter generation, which increases when its log is wiped
+ * @param listen the address on which it listens for other nodes
+ * @param address the advertise address; without a host, the managers use the connection's source address
+ * @param dataPath the address for overlay network traffic; empty to use {@code address}
  */
 public record NodeIdentity(
         ClusterId cluster, NodeId node, int incarnation, PeerAddress listen, PeerAddress address, String dataPath) {
     private static final String FILE = "node.properties";
     private static final String FORMAT = "1";
 
-    /** One that has a single address for everything. */
+    /** Creates an identity without a separate data path address. */
     public NodeIdentity(ClusterId cluster, NodeId node, int incarnation, PeerAddress listen, PeerAddress address) {
         this(cluster, node, incarnation, listen, address, "");
     }
 
-    /** Empty for a folder that belongs to no cluster yet. */
+    /** Returns empty if the directory belongs to no cluster yet. */
     public static Optional<NodeIdentity> read(Path dataDirectory) throws StoreException {
         var file = dataDirectory.resolve(FILE);
         var properties = new Properties();
@@ -45,8 +45,7 @@ public record NodeIdentity(
             throw new StoreException("cannot read " + file + ": " + e.getMessage(), e);
         }
         if (!FORMAT.equals(properties.getProperty("format"))) {
-            throw new StoreException(file + " was written by another version of stackctl (format "
-                    + properties.getProperty("format") + ", this one reads " + FORMAT + "): upgrade this node");
+            throw new StoreException(file + " was written by another version of stackctl (format " + properties.getProperty("format") + "; this version reads format " + FORMAT + "): upgrade this node");
         }
         try {
             return Optional.of(new NodeIdentity(
@@ -64,25 +63,25 @@ public record NodeIdentity(
     private static PeerAddress address(Properties properties, String name) {
         var text = properties.getProperty(name, "");
         return PeerAddress.parse(text)
-                .orElseThrow(() -> new IllegalArgumentException(name + " is no address: " + text));
+                .orElseThrow(() -> new IllegalArgumentException(name + " is not a valid address: " + text));
     }
 
-    /** The same node with another log folder. */
+    /** Returns a copy with another incarnation. */
     NodeIdentity as(int next) {
         return new NodeIdentity(cluster, node, next, listen, address, dataPath);
     }
 
-    /** The same node elsewhere. */
+    /** Returns a copy with other listen and advertise addresses. */
     NodeIdentity at(PeerAddress nowListening, PeerAddress nowReached) {
         return new NodeIdentity(cluster, node, incarnation, nowListening, nowReached, dataPath);
     }
 
-    /** The same node, whose containers are reached elsewhere: an address or an interface of the machine. */
+    /** Returns a copy with another data path address or interface. */
     NodeIdentity withDataPath(String next) {
         return new NodeIdentity(cluster, node, incarnation, listen, address, next);
     }
 
-    /** Writes the file whole or not at all, and returns when it is on disk. */
+    /** Writes the file atomically and syncs it to disk. */
     public void write(Path dataDirectory) throws StoreException {
         var file = dataDirectory.resolve(FILE);
         var text = "format=%s%ncluster=%s%nnode=%s%nincarnation=%d%nlisten=%s%naddress=%s%n%s"
@@ -102,7 +101,7 @@ public record NodeIdentity(
         }
     }
 
-    /** Makes the folder one that belongs to no cluster. */
+    /** Deletes the identity, so that the directory belongs to no cluster. */
     static void forget(Path dataDirectory) throws IOException {
         Files.deleteIfExists(dataDirectory.resolve(FILE));
     }

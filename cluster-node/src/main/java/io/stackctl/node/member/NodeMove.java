@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Another address for a node that stays what it is. The others hear of it when the node calls them, which needs no state
- * and no majority: so it does not matter whether the machine has moved already.
+ * A change of a node's addresses that keeps its identity. The other nodes learn of it when the node connects, which
+ * needs neither cluster state nor a quorum, so it works before or after the host's address changes.
  *
- * @param identity the node as it is from now on
- * @param manager one that it shall look for; empty when it finds one by itself
- * @param ports by what it leads clients to published ports; empty for no change
+ * @param identity the node's new identity
+ * @param manager the manager to contact; empty to use the known managers
+ * @param ports how the node routes published ports; empty for no change
  */
 public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Optional<ClientPath> ports) {
-    /** What the user wants of a node, checked before anything changes. */
+    /** Validates the request before anything changes. */
     public static NodeMove of(MoveNodeRequest request, NodeIdentity before) throws StatusException {
         try {
             var listen = listen(request, before);
@@ -43,7 +43,7 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
         if (request.getAdvertiseAddress().isEmpty() || !onlyThere) {
             return before.listen();
         }
-        // It listened on the address that it advertised, which the machine has no more.
+        // The node listened only on its old advertise address, which the host no longer has.
         var next = HostAddresses.advertised(request.getAdvertiseAddress(), before.listen());
         return before.listen().withHost(next.host());
     }
@@ -64,7 +64,7 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
         var manager = PeerAddress.parse(request.getManager())
                 .filter(address -> !address.host().isEmpty())
                 .orElseThrow(() -> ClusterInit.invalid(
-                        "invalid address of a manager: " + request.getManager() + ": HOST:PORT is expected"));
+                        "invalid manager address " + request.getManager() + ": expected HOST:PORT"));
         return Optional.of(manager);
     }
 
@@ -73,11 +73,10 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
             return Optional.empty();
         }
         return Optional.of(ClientPath.parse(request.getPublishedPorts())
-                .orElseThrow(() -> ClusterInit.invalid("invalid way to published ports: " + request.getPublishedPorts()
-                        + ": nftables or proxy is expected")));
+                .orElseThrow(() -> ClusterInit.invalid("invalid routing mode for published ports: " + request.getPublishedPorts() + ": expected nftables or proxy")));
     }
 
-    /** Returns when it is on the disk: from then on the node takes its place there, also after a crash. */
+    /** Saves the change to disk, so that the node uses the new addresses even after a crash. */
     public void write(NodeConfig config) throws StoreException {
         try {
             if (manager.isPresent()) {
@@ -87,7 +86,7 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
                 new ClientPathFile(DataFiles.clientPath(config.dataDirectory())).set(ports.get());
             }
         } catch (IOException failure) {
-            throw new StoreException("cannot keep what the node was told: " + failure.getMessage(), failure);
+            throw new StoreException("cannot save the node's new settings: " + failure.getMessage(), failure);
         }
         identity.write(config.dataDirectory());
     }

@@ -14,10 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * The lock guards what the keeper of the certificate is to hear. A session with a manager may be there before the keeper is,
- * and what it said is said once: so the newest word is kept, and told to the keeper when both are there, one word at a time.
+ * The lock guards messages for the certificate keeper. A session may start before the keeper exists, and the manager
+ * sends each message only once. The latest message is therefore kept and delivered once the keeper exists, one message
+ * at a time.
  */
-/** What this node shows other nodes and believes of them, as far as it has it, and what the managers say that it is. */
+/** Holds this node's credentials, if it has any yet, and the role that the managers want it to have. */
 final class OwnCertificate implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OwnCertificate.class);
 
@@ -27,13 +28,13 @@ final class OwnCertificate implements AutoCloseable {
     private volatile Optional<Standing> standing = Optional.empty();
     private boolean renewAtOnce;
 
-    /** {@code found}: what is on disk; empty only for a manager. */
+    /** {@code found} holds the credentials on disk; empty only for a manager. */
     OwnCertificate(EventLoops loops, Optional<NodeCredentials> found) {
         this.loops = loops;
         this.credentials = found;
     }
 
-    /** Makes channels to managers; empty until the node has a certificate. */
+    /** Returns the dialer for channels to managers; empty until the node has a certificate. */
     Optional<Dialer> dialer() {
         return credentials.map(own -> new Dialer(loops, own));
     }
@@ -43,36 +44,39 @@ final class OwnCertificate implements AutoCloseable {
         return credentials;
     }
 
-    /** What is wrong with the certificate, and what helps. */
+    /** Describes any problem with the certificate, and the remedy. */
     Optional<String> problem() {
         return ended().map(own -> CertificateKeeper.expired(own.role()));
     }
 
-    /** The certificate, when it holds no longer. */
+    /** Returns the certificate if it is no longer valid. */
     Optional<NodeCertificate> ended() {
         return credentials
                 .map(NodeCredentials::certificate)
                 .filter(own -> !own.holdsAt(InstantSource.system().instant()));
     }
 
-    /** Where the managers reach this node, HOST:PORT: one that named no host does not know it. Empty before they say so. */
+    /**
+     * Returns this node's HOST:PORT as the managers see it, which a node without an advertise host cannot know itself.
+     * Empty until they report it.
+     */
     Optional<String> reachedAt() {
         return standing.map(Standing::getAddress).filter(address -> !address.isEmpty());
     }
 
-    /** Has a new key certified: the present one lay on the disk in clear. */
+    /** Renews the certificate with a new key, because the current key was stored unencrypted. */
     synchronized void renewNow() {
         renewAtOnce = keeper.isEmpty();
         keeper.ifPresent(CertificateKeeper::renewNow);
     }
 
-    /** What the managers say that this node is. */
+    /** Records the role and trust settings that the managers sent. */
     synchronized void told(Standing next) {
         standing = Optional.of(next);
         keeper.ifPresent(kept -> tell(kept, next));
     }
 
-    /** From now on this is the node's, and renewed in time. */
+    /** Adopts these credentials and starts renewing them. */
     synchronized void keep(NodeCredentials own, CertificateKeeper kept) {
         credentials = Optional.of(own);
         kept.start();
@@ -95,7 +99,7 @@ final class OwnCertificate implements AutoCloseable {
             kept.wanted(
                     new CertificateKeeper.Wanted(NodeCodec.fromMessage(standing.getRole()), standing.getIncarnation()));
         } catch (DecodeException newer) {
-            LOG.warn("the managers want this node in a role that it does not know: {}", newer.getMessage());
+            LOG.warn("the managers assigned this node a role that this version does not know: {}", newer.getMessage());
         }
         if (!standing.getIssuer().isEmpty()) {
             kept.issuedBy(standing.getIssuer());

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has a request certified by the manager that the node has its session with. Where that is its own, or there is none, a
- * manager does it by itself; but one that was away would go by what it knew then, and might never hear more.
+ * Sends a signing request to the manager that the node has its session with. A manager signs its own request if its
+ * session is local or it has none. It prefers the remote manager, because after an outage its own state may be outdated
+ * and might never catch up.
  */
 record RenewalCall(NodeId self, Optional<ControlPlane> control, KnownManagers managers)
         implements CertificateKeeper.Renewal {

@@ -19,13 +19,15 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A backup that comes in piece by piece. It waits in a file, sealed as it came; the file is gone when the call ends. */
+/**
+ * Receives a backup in chunks and stores it, still encrypted, in a temporary file that is deleted when the call ends.
+ */
 public final class RestoreUpload implements StreamObserver<RestoreClusterRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreUpload.class);
 
-    /** What is done with the backup once it is here. */
+    /** Restores the backup once it is uploaded. */
     public interface Restore {
-        /** Refuses before anything is read, when this machine has a cluster. */
+        /** Rejects the restore before the upload if this host belongs to a cluster. */
         void check() throws StatusException, InterruptedException;
 
         RestoreClusterReply run(Path backup, RestoreOptionsMessage options)
@@ -40,7 +42,7 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
     private long received;
     private boolean over;
 
-    /** {@code file}: where the backup waits; one that an earlier call left is replaced. */
+    /** {@code file} is the temporary file. A leftover from an earlier call is replaced. */
     public RestoreUpload(Path file, Restore restore, StreamObserver<RestoreClusterReply> observer) {
         this.file = file;
         this.restore = restore;
@@ -56,13 +58,13 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
             switch (part.getPartCase()) {
                 case OPTIONS -> begin(part.getOptions());
                 case CONTENT -> take(part.getContent().asReadOnlyByteBuffer());
-                case PART_NOT_SET -> throw invalid("the tool sent a message that this daemon does not know");
+                case PART_NOT_SET -> throw invalid("the CLI sent a message that this daemon does not support");
             }
         } catch (StatusException refused) {
             fail(refused);
         } catch (IOException failure) {
             fail(Status.RESOURCE_EXHAUSTED
-                    .withDescription("cannot keep the backup in " + file + ": " + failure.getMessage())
+                    .withDescription("cannot store the backup in " + file + ": " + failure.getMessage())
                     .asException());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
@@ -72,7 +74,7 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
 
     private void begin(RestoreOptionsMessage said) throws StatusException, IOException, InterruptedException {
         if (options.isPresent()) {
-            throw invalid("the options of a restore come once");
+            throw invalid("restore options must be sent only once");
         }
         restore.check();
         options = Optional.of(said);
@@ -85,10 +87,10 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
     }
 
     private void take(java.nio.ByteBuffer piece) throws StatusException, IOException {
-        var to = channel.orElseThrow(() -> invalid("a restore begins with its options"));
+        var to = channel.orElseThrow(() -> invalid("restore options must be sent first"));
         received += piece.remaining();
         if (received > DisasterLimits.BACKUP_BYTES) {
-            throw invalid("the backup has more than " + DisasterLimits.BACKUP_BYTES + " bytes");
+            throw invalid("the backup is larger than " + DisasterLimits.BACKUP_BYTES + " bytes");
         }
         while (piece.hasRemaining()) {
             to.write(piece);
@@ -105,7 +107,7 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
             return;
         }
         try {
-            var said = options.orElseThrow(() -> invalid("a restore begins with its options"));
+            var said = options.orElseThrow(() -> invalid("restore options must be sent first"));
             var reply = restore.run(file, said);
             over = true;
             observer.onNext(reply);

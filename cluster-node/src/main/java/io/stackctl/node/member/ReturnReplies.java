@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What an operator hears of a machine that has a place in a cluster, or of a cluster that is there again. */
+/** Builds the replies to init, join, restore and recover requests. */
 public final class ReturnReplies {
     private ReturnReplies() {}
 
-    /** {@code warning}: about the clocks. */
+    /** {@code warning} reports clock skew. */
     public static JoinClusterReply joinedFirst(Membership taken, Optional<String> warning) throws InterruptedException {
         var reply = joined(taken, warning).toBuilder();
         taken.firstPackets().warning().ifPresent(reply::addWarnings);
@@ -69,7 +69,7 @@ public final class ReturnReplies {
                 .build();
     }
 
-    /** What the node was told itself is newer than what the state says, which may be of before it moved. */
+    /** Prefers the node's configured address, because the address in the state may predate a move. */
     private static String address(NodeIdentity identity, ClusterState state) {
         var seen = state.nodes().get(identity.node()).map(node -> node.status().address());
         return identity.address().host().isEmpty()
@@ -78,7 +78,7 @@ public final class ReturnReplies {
                 : identity.address().toString();
     }
 
-    /** Host names, as operators know them; where machines share one, with what tells them apart. */
+    /** Returns the hostnames, with the node ID and address added where a hostname is ambiguous. */
     static List<String> names(List<Node> dropped, ClusterState state) {
         var stayed = state.nodes().values().filter(node -> !dropped.contains(node));
         var hosts = Stream.concat(dropped.stream(), stayed)

@@ -9,17 +9,16 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The memory that holds what containers have of their secrets; it outlives the daemon, and not the node. */
+/** Unmounts the tmpfs that holds the containers' secrets. It survives daemon restarts, but not the node leaving. */
 final class SecretMemory {
     private static final Logger LOG = LoggerFactory.getLogger(SecretMemory.class);
 
     private SecretMemory() {}
 
     /**
-     * Gives it back. Somebody who looks at a file there, or stands in the folder, keeps nobody: the files are removed, and the rest
-     * goes when he does.
+     * Unmounts the tmpfs. If a process keeps it busy, the files are deleted and the mount is detached lazily.
      *
-     * @return why it is there still, if it is
+     * @return the reason if it is still mounted
      */
     static Optional<String> drop(Path folder) {
         var memory = new TmpfsMount();
@@ -28,14 +27,14 @@ final class SecretMemory {
                 return Optional.empty();
             }
         } catch (IOException unreadable) {
-            return Optional.of("cannot look at " + folder + ": " + unreadable.getMessage());
+            return Optional.of("cannot check " + folder + ": " + unreadable.getMessage());
         }
         try {
             memory.unmount(folder);
             return Optional.empty();
         } catch (IOException busy) {
             var users = FolderUsers.of(folder);
-            LOG.warn("{} is in use{}; it goes when they end", folder, users.isEmpty() ? "" : " by " + users);
+            LOG.warn("{} is in use{}; it will be released when no process uses it", folder, users.isEmpty() ? "" : " by " + users);
             return detach(memory, folder, users);
         }
     }

@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services of a cluster, on a daemon that may join one later: until then each call is told what to do. A daemon that
- * is starting answers that it is: whether it has a cluster, it does not know yet.
+ * Routes calls to the cluster services while this node is a manager, and otherwise rejects them with advice. During
+ * startup, calls are told to retry, because the daemon does not know yet whether it has a cluster.
  */
 public final class SwitchedServices extends HandlerRegistry {
     private static final String NO_CLUSTER =
@@ -36,7 +36,7 @@ public final class SwitchedServices extends HandlerRegistry {
             "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state. Please run"
                     + " this command on a manager node or promote the current node to a manager.";
 
-    private static final String STARTING = "the daemon is starting and does not know its cluster yet; try again";
+    private static final String STARTING = "the daemon is starting and has not loaded its cluster yet; try again";
 
     private final Map<String, ServerMethodDefinition<?, ?>> refusals = new ConcurrentHashMap<>();
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
@@ -47,7 +47,7 @@ public final class SwitchedServices extends HandlerRegistry {
     private volatile boolean starting = true;
     private volatile boolean locked;
     private volatile boolean worker;
-    /** What whoever asks a machine without a cluster is told. */
+    /** The error for calls while the host is in no cluster. */
     private volatile String outside = NO_CLUSTER;
 
     public SwitchedServices() {
@@ -71,32 +71,32 @@ public final class SwitchedServices extends HandlerRegistry {
                     .getMethods()
                     .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
         }
-        // Last: as long as a method is missing, it is still on its way.
+        // Clear the flags last, so that a method that is not registered yet reports that the daemon is starting.
         starting = false;
         worker = false;
         locked = false;
     }
 
-    /** The node belongs to a cluster, and others manage it. */
+    /** Rejects calls because the node is a worker. */
     public void shutOfWorker() {
         shut();
         worker = true;
     }
 
-    /** As at the start: the node knows its cluster, and is on its way to another part in it. */
+    /** Rejects calls as during startup, while the node changes its role. */
     public void startAgain() {
         starting = true;
         locked = false;
         methods.clear();
     }
 
-    /** The node has a cluster, and what it knows of it cannot be read. */
+    /** Rejects calls because the node's data is locked. */
     public void lock() {
         shut();
         locked = true;
     }
 
-    /** The machine has no cluster any more; why. */
+    /** Rejects calls with this reason because the host no longer belongs to a cluster. */
     public void shut(String why) {
         shut();
         outside = why;
@@ -119,7 +119,7 @@ public final class SwitchedServices extends HandlerRegistry {
     private <Q, R> ServerMethodDefinition<Q, R> refusing(MethodDescriptor<Q, R> method) {
         ServerCallHandler<Q, R> refusal = (ServerCall<Q, R> call, Metadata _) -> {
             var trailers = new Metadata();
-            // It may have been opened since it was looked up.
+            // The method may have been registered since the lookup.
             if (starting || methods.containsKey(method.getFullMethodName())) {
                 call.close(Status.UNAVAILABLE.withDescription(STARTING), trailers);
                 return new ServerCall.Listener<>() {};

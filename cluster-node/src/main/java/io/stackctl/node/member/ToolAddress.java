@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where a manager lets Docker's tools of other machines in.
+ * The address on which a manager accepts remote Docker API clients.
  *
- * @param names by which they call it, beside those that the machine knows of itself
+ * @param names additional names that clients use for this host
  */
 public record ToolAddress(InetSocketAddress listen, List<String> names) {
     private static final Pattern SHAPE = Pattern.compile("(?:(?:\\[([0-9a-fA-F:]+)]|([0-9.]*)):)?(\\d{1,5})");
@@ -20,7 +20,7 @@ public record ToolAddress(InetSocketAddress listen, List<String> names) {
         names = List.copyOf(names);
     }
 
-    /** Reads {@code PORT}, {@code ADDRESS:PORT} or {@code [IPV6]:PORT}. */
+    /** Parses {@code PORT}, {@code ADDRESS:PORT} or {@code [IPV6]:PORT}. */
     static Optional<ToolAddress> parse(String text, List<String> names) {
         var matcher = SHAPE.matcher(text.strip());
         if (!matcher.matches()) {
@@ -38,7 +38,7 @@ public record ToolAddress(InetSocketAddress listen, List<String> names) {
                 .map(address -> new ToolAddress(new InetSocketAddress(address, port), names));
     }
 
-    /** Whether a certificate can name it. */
+    /** Returns whether the text is valid as a name in a certificate. */
     public static boolean isName(String text) {
         return NAME.matcher(text).matches() || NetUtil.isValidIpV6Address(text);
     }

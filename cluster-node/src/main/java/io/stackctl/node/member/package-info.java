@@ -1,4 +1,4 @@
-/** This machine as a member of a cluster: joining, its identity and files, its role, leaving. */
+/** This host's cluster membership: joining, identity and data files, role, and leaving. */
 @NullMarked
 package io.stackctl.node.member;
 

@@ -1,19 +1,19 @@
 package io.stackctl.node.trust;
 
-/** Who may call a service of a node's port. */
+/** Who may call a service on a node's port. */
 public enum Access {
-    /** Also a machine without a certificate, which wants to join. */
+    /** Any caller, including a joining host that has no certificate. */
     ANYONE,
-    /** A node of the cluster, of either role. */
+    /** A manager or worker of the cluster. */
     MEMBER,
     /**
-     * A node whose certificate and whose entry in the state both say manager, or an operator whose certificate is in the
-     * state: what may be done by the socket of a manager's daemon.
+     * A node that is a manager in both its certificate and the state, or an operator whose client certificate is in the
+     * state. Grants the same access as a manager's local socket.
      */
     OPERATOR,
     /**
-     * A manager by its certificate that the state does not say to be something else. For what brings the state itself: a
-     * newcomer's is empty, and a manager that was away may not know one that came meanwhile.
+     * A node with a manager certificate, unless the state gives it another role. Used for services that replicate the
+     * state, because a new manager's state is empty and an outdated manager may not know newer peers.
      */
     PEER
 }

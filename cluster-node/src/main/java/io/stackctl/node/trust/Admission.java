@@ -15,8 +15,8 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Finds out who calls, and lets in who may. TLS has checked the certificate when the connection was made; here it is held
- * against the clock and the cluster's state once more, for each call.
+ * Authenticates and authorizes callers. TLS verified the certificate when the connection was opened; this class checks
+ * it again on each call, against the clock and the cluster state.
  */
 final class Admission {
     private final Access access;
@@ -32,7 +32,7 @@ final class Admission {
         this.connections = connections;
     }
 
-    /** What the other end has shown; empty when it was nothing. */
+    /** Returns the peer's certificate; empty if it presented none. */
     static Optional<X509Certificate> certificate(SSLSession session) {
         try {
             return session.getPeerCertificates()[0] instanceof X509Certificate own
@@ -43,30 +43,34 @@ final class Admission {
         }
     }
 
-    /** Who calls. {@code address}: where from, by which the connection is found when the caller loses its place. */
+    /**
+     * Returns the authorized caller. {@code address} is the remote address, used to close the connection if the caller
+     * loses access.
+     */
     Caller admitted(Optional<X509Certificate> certificate, Optional<SocketAddress> address) throws StatusException {
         if (access == Access.ANYONE) {
             return new Caller.Anonymous(host(address));
         }
         if (certificate.isEmpty()) {
-            throw refused(Status.UNAUTHENTICATED, "this call needs the certificate of a node");
+            throw refused(Status.UNAUTHENTICATED, "this call requires a node certificate");
         }
         var holder = holder(certificate.get());
         var expires = certificate.get().getNotAfter().toInstant();
         if (!clock.instant().isBefore(expires)) {
             throw refused(Status.UNAUTHENTICATED, "the certificate of " + described(holder) + " expired at " + expires);
         }
-        // First of all, so that a node that is removed at this very moment is either refused here or found there.
+        // Register first, so that a node that is removed concurrently is either rejected here or has its connection
+        // closed.
         address.ifPresent(from -> connections.belongs(from, holder, expires));
         var caller = caller(holder, certificate.get(), address);
         boolean manages = caller instanceof Caller.Member member && member.role() == Node.Role.MANAGER;
-        // Looked at again once it is noted: one that is demoted at this very moment is seen here, or found there.
+        // Check again after registering, so that a concurrent demotion is either seen here or closes the connection.
         return manages && address.map(connections::manages).orElse(false)
                 ? caller(holder, certificate.get(), address)
                 : caller;
     }
 
-    /** As what the state of now lets it in. */
+    /** Authorizes the certificate's holder against the current state. */
     private Caller caller(Holder holder, X509Certificate certificate, Optional<SocketAddress> address)
             throws StatusException {
         var current = state.get();
@@ -74,13 +78,13 @@ final class Admission {
             return peer(subject, current, host(address));
         }
         if (current.settings().id().isEmpty()) {
-            throw refused(Status.UNAVAILABLE, "this manager does not know the cluster's state yet");
+            throw refused(Status.UNAVAILABLE, "this manager has not received the cluster state yet");
         }
         return switch (holder) {
             case Subject subject -> node(subject, current, host(address));
             case Operator operator -> operator(operator, issued(certificate), current, host(address));
             case ToolServer server ->
-                throw refused(Status.PERMISSION_DENIED, "Permission denied: " + described(server) + " calls nobody");
+                throw refused(Status.PERMISSION_DENIED, "Permission denied: the certificate of " + described(server) + " cannot be used as a client certificate");
         };
     }
 
@@ -98,7 +102,7 @@ final class Admission {
         if (access != Access.OPERATOR) {
             throw refused(
                     Status.PERMISSION_DENIED,
-                    "Permission denied: client certificate " + operator.id() + " is not the certificate of a node");
+                    "Permission denied: client certificate " + operator.id() + " is not a node certificate");
         }
         var now = clock.instant();
         var known = current.trust().flatMap(trust -> trust.client(operator.id()));
@@ -106,11 +110,10 @@ final class Admission {
             newClients.heard(operator.id(), issued, now);
         }
         var client = known.orElseThrow(() -> newClients.mayBeNews(operator.id(), issued, now)
-                ? refused(Status.UNAVAILABLE, "this manager has not heard of the client certificate yet")
+                ? refused(Status.UNAVAILABLE, "this manager does not know the client certificate yet; try again")
                 : refused(
                         Status.PERMISSION_DENIED,
-                        "Permission denied: client certificate " + operator.id()
-                                + " was revoked; an operator makes another with: stackctl swarm client create"));
+                        "Permission denied: client certificate " + operator.id() + " was revoked; an operator can create a new certificate with: stackctl swarm client create"));
         if (!now.isBefore(client.expires())) {
             throw refused(
                     Status.UNAUTHENTICATED,
@@ -119,7 +122,7 @@ final class Admission {
         return new Caller.Client(client.id(), client.name(), host);
     }
 
-    /** By the clock of the manager that made it. */
+    /** Returns the issue time according to the issuing manager's clock. */
     private static Instant issued(X509Certificate certificate) {
         return certificate.getNotBefore().toInstant().plus(Authority.BACK_DATED);
     }
@@ -135,7 +138,7 @@ final class Admission {
         return switch (holder) {
             case Subject subject -> "node " + subject.node();
             case Operator operator -> "client " + operator.id();
-            case ToolServer server -> "the server for Docker's tools on node " + server.node();
+            case ToolServer server -> "the Docker API server on node " + server.node();
         };
     }
 

@@ -39,23 +39,23 @@ import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 
 /**
- * Signs the certificates of nodes and operators with the cluster's root. Whom a certificate names is said by the caller, never by the
- * request: only the request's public key counts, and that its sender has the private one.
+ * The cluster's certificate authority (CA), which signs node and client certificates. The caller determines the
+ * subject. The signing request supplies only the public key and proof that its sender holds the private key.
  */
 public final class Authority implements Issuer {
     private static final String ROOT_NAME = "CN=swarm-ca";
-    /** Name by which machines that join, and have no certificate yet, know a manager; docker's. */
+    /** The server name by which joining hosts without a certificate identify a manager, as in Docker. */
     static final String JOIN_NAME = "swarm-ca";
 
     private static final Duration ROOT_LIFE = Duration.ofDays(7300);
-    /** For clocks that differ; docker does the same. */
+    /** Allows for clock skew, as Docker does. */
     static final Duration BACK_DATED = Duration.ofHours(1);
 
     private static final int SERIAL_BITS = 159;
 
     private final X509Certificate certificate;
     private final PrivateKey key;
-    /** What leads from this authority to a root that nodes trust; empty for the root itself. */
+    /** The chain from this CA to a root that nodes trust; empty for the root itself. */
     private final List<X509Certificate> above;
 
     private Authority(X509Certificate certificate, PrivateKey key, List<X509Certificate> above) {
@@ -64,7 +64,7 @@ public final class Authority implements Issuer {
         this.above = List.copyOf(above);
     }
 
-    /** A root nobody has yet. */
+    /** Generates a new root CA. */
     public static Authority create(Instant now) {
         var keys = Signing.newKey();
         var name = new X500Principal(ROOT_NAME);
@@ -80,9 +80,9 @@ public final class Authority implements Issuer {
     }
 
     /**
-     * The user's own root.
+     * Loads a root CA supplied by the user.
      *
-     * @throws TrustException it cannot serve as one; says why
+     * @throws TrustException if it is not usable as a root
      */
     public static Authority of(String certificate, String key, Instant now) throws TrustException {
         return of(certificate, Pem.key(key), now);
@@ -93,7 +93,7 @@ public final class Authority implements Issuer {
                 Roots.checked(certificate, key.getAlgorithm(), now, own -> Signing.fits(key, own)), key, List.of());
     }
 
-    /** The authority that signs for a cluster now; empty when certificates are signed outside of it. */
+    /** Returns the CA that currently signs for a cluster; empty if an external CA signs. */
     public static Optional<Authority> of(Trust trust) {
         try {
             if (trust.rotation().isPresent()) {
@@ -114,11 +114,11 @@ public final class Authority implements Issuer {
                     Pem.key(trust.rootKey().get().toArray()),
                     List.of()));
         } catch (TrustException e) {
-            throw new IllegalStateException("the cluster's root was checked before it was stored", e);
+            throw new IllegalStateException("the cluster's root certificate is invalid, although it was validated before it was stored", e);
         }
     }
 
-    /** What a new cluster with this root shall keep; with new secrets for both tokens. */
+    /** Returns the trust settings of a new cluster with this root, including new secrets for both join tokens. */
     public Trust trust(Duration certificateLife) {
         return new Trust(
                 root(),
@@ -132,21 +132,21 @@ public final class Authority implements Issuer {
                 List.of());
     }
 
-    /** As above, with external CAs that sign for this root too. */
+    /** Returns the trust settings of a new cluster, with external CAs that also sign for this root. */
     public Trust trust(Duration certificateLife, List<String> urls) throws TrustException {
         return trust(certificateLife).withExternals(externals(urls, root()));
     }
 
     /**
-     * What a new cluster shall keep whose certificates are signed outside of it.
+     * Returns the trust settings of a new cluster whose certificates are signed only by external CAs.
      *
-     * @throws TrustException the root cannot serve as one, or nobody would sign; says why
+     * @throws TrustException if the root is not usable or no external CA is given
      */
     public static Trust trustOutside(String root, List<String> urls, Duration certificateLife, Instant now)
             throws TrustException {
         var pem = Pem.certificates(List.of(Roots.checked(root, now)));
         if (urls.isEmpty()) {
-            throw new TrustException("a root without its key needs an external CA that has it");
+            throw new TrustException("a root certificate without its private key requires an external CA");
         }
         return new Trust(
                 pem,
@@ -207,11 +207,11 @@ public final class Authority implements Issuer {
             return Pem.certificates(
                     Stream.concat(Stream.of(signed), above.stream()).toList());
         } catch (IOException e) {
-            throw new IllegalStateException("a certificate cannot be put together", e);
+            throw new IllegalStateException("cannot build the certificate", e);
         }
     }
 
-    /** Another authority's key in a certificate of this one: who trusts this one can follow it to the other. */
+    /** Signs another CA's key, so that nodes that trust this CA also trust the other. */
     String crossSign(X509Certificate next, Instant now) {
         var builder = new JcaX509v3CertificateBuilder(
                 certificate,
@@ -223,12 +223,12 @@ public final class Authority implements Issuer {
         return Pem.certificates(List.of(signedAuthority(builder, next.getPublicKey(), key)));
     }
 
-    /** A request for a certificate of this authority's key, PKCS #10. */
+    /** Returns a PKCS #10 signing request for this CA's key. */
     byte[] request() {
         return SigningRequest.encoded(certificate.getSubjectX500Principal(), certificate.getPublicKey(), key);
     }
 
-    /** The request's key, whose owner sent it. */
+    /** Verifies the request's signature and returns its public key. */
     static PublicKey proven(byte[] request) throws TrustException {
         try {
             var asked = new JcaPKCS10CertificationRequest(request);
@@ -241,11 +241,11 @@ public final class Authority implements Issuer {
                 | OperatorCreationException
                 | PKCSException
                 | IllegalArgumentException e) {
-            throw new TrustException("the signing request cannot be read", e);
+            throw new TrustException("cannot parse the signing request", e);
         }
     }
 
-    /** Nodes call each other; an operator's tool only calls, and a server for tools is only called. */
+    /** Nodes are both clients and servers. An operator is only a client, and the Docker API server is only a server. */
     private static KeyPurposeId[] purposes(Holder holder) {
         return switch (holder) {
             case Subject _ -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
@@ -261,7 +261,10 @@ public final class Authority implements Issuer {
                 .toArray(GeneralName[]::new));
     }
 
-    /** By the identifier of the authority's key alone: with its serial number a cross-signed twin would not fit. */
+    /**
+     * Identifies the issuer by key only. With its serial number, the cross-signed certificate of the same CA would not
+     * match.
+     */
     private void identify(X509v3CertificateBuilder builder, PublicKey subject) throws IOException {
         try {
             var extensions = new JcaX509ExtensionUtils();
@@ -290,7 +293,7 @@ public final class Authority implements Issuer {
                     new JcaX509ExtensionUtils().createSubjectKeyIdentifier(subject));
             return signed(builder, signer);
         } catch (GeneralSecurityException | CertIOException e) {
-            throw new IllegalStateException("a root certificate cannot be made", e);
+            throw new IllegalStateException("cannot create the root certificate", e);
         }
     }
 
@@ -300,7 +303,7 @@ public final class Authority implements Issuer {
                     .getCertificate(
                             builder.build(new JcaContentSignerBuilder(Signing.algorithm(signer)).build(signer)));
         } catch (GeneralSecurityException | OperatorCreationException e) {
-            throw new IllegalStateException("a certificate cannot be signed", e);
+            throw new IllegalStateException("cannot sign the certificate", e);
         }
     }
 

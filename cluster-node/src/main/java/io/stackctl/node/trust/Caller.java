@@ -12,35 +12,35 @@ import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 
-/** Who makes a call. */
+/** The identity of a caller. */
 public sealed interface Caller {
-    /** Whoever may open the daemon's own socket on this machine: root, and this node's agent. */
+    /** A process that can open the daemon's local socket: root, or this node's agent. */
     record Local() implements Caller {}
 
     /**
-     * A node, known by its certificate.
+     * A node, identified by its certificate.
      *
-     * @param role what its certificate and the cluster's state both grant it
-     * @param host the address from which it calls
+     * @param role the role that both its certificate and the cluster state grant
+     * @param host the source address of the call
      */
     record Member(NodeId node, Node.Role role, String host) implements Caller {}
 
-    /** An operator, known by the certificate of its tool. {@code name}: what people call it. */
+    /** An operator, identified by a client certificate. {@code name} is the certificate's display name. */
     record Client(ClientId id, String name, String host) implements Caller {}
 
-    /** Somebody without a certificate, or whose certificate does not matter. */
+    /** A caller without a certificate, or whose certificate is not checked. */
     record Anonymous(String host) implements Caller {}
 
-    /** Where the services find it. */
+    /** The gRPC context key that holds the caller. */
     Context.Key<Caller> KEY = Context.key("caller");
 
-    /** Nobody that is known, where no gate has looked. */
+    /** Returns the current caller; anonymous if no interceptor has set one. */
     static Caller current() {
         var caller = KEY.get();
         return caller == null ? new Anonymous("") : caller;
     }
 
-    /** The address from which the call comes; empty from this machine. */
+    /** Returns the call's source address; empty for a local call. */
     static String host(Caller caller) {
         return switch (caller) {
             case Local() -> "";
@@ -51,9 +51,9 @@ public sealed interface Caller {
     }
 
     /**
-     * Refuses whoever speaks for a node without being it.
+     * Requires that the caller is this node or a local process.
      *
-     * @throws StatusException the caller is another node, or nobody
+     * @throws StatusException if it is any other caller
      */
     static void requireNode(Caller caller, NodeId node) throws StatusException {
         boolean itself = switch (caller) {
@@ -68,7 +68,7 @@ public sealed interface Caller {
         }
     }
 
-    /** Takes every call on a server for one from this machine; for sockets that the network does not reach. */
+    /** Marks every call as local. Only for sockets that are not reachable from the network. */
     static ServerInterceptor local() {
         return new ServerInterceptor() {
             @Override

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A node's certificate with its key, and the roots it believes, in a folder that only its owner may enter. Key and
- * certificate are one file, so that no crash leaves one without the other.
+ * Stores a node's certificate, key and trusted roots in an owner-only directory. The key and certificate share one
+ * file, so that a crash cannot separate them.
  */
 public final class CertificateFiles {
     private static final String NODE = "swarm-node.pem";
@@ -25,7 +25,7 @@ public final class CertificateFiles {
     private final Path folder;
     private final KeySeal seal;
 
-    /** {@code seal}: for the keys of managers; a worker's always lies in clear. */
+    /** {@code seal} encrypts a manager's key. A worker's key is always stored unencrypted. */
     public CertificateFiles(Path folder, KeySeal seal) {
         this.folder = folder;
         this.seal = seal;
@@ -35,7 +35,7 @@ public final class CertificateFiles {
         this(folder, KeySeal.NONE);
     }
 
-    /** What the certificate says that the node is; empty when there is none. Needs no key. */
+    /** Returns the role in the certificate, without needing the key; empty if there is no certificate. */
     public Optional<Node.Role> role() throws IOException, TrustException {
         var node = folder.resolve(NODE);
         if (!Files.exists(node)) {
@@ -51,10 +51,10 @@ public final class CertificateFiles {
     }
 
     /**
-     * What was kept; empty when there is none.
+     * Reads the stored credentials; empty if there are none.
      *
-     * @throws IOException the files cannot be read
-     * @throws TrustException they hold something else
+     * @throws IOException if the files cannot be read
+     * @throws TrustException if their content is invalid
      */
     public Optional<NodeCredentials> read() throws IOException, TrustException {
         var node = folder.resolve(NODE);
@@ -75,10 +75,12 @@ public final class CertificateFiles {
         return sealed.isEmpty()
                 ? Pem.key(text)
                 : Pem.key(seal.open(sealed.get())
-                        .orElseThrow(() -> new TrustException("its key is sealed with a key that is not here")));
+                        .orElseThrow(() -> new TrustException("the private key is encrypted with a data key that is not available")));
     }
 
-    /** Writes the key anew when it does not lie there as it should: in clear, or under what is no longer used. */
+    /**
+     * Rewrites the key unless it is already stored as required: encrypted with the current data key, or unencrypted.
+     */
     public synchronized void reseal() throws IOException, TrustException {
         var node = folder.resolve(NODE);
         if (!Files.exists(node)) {
@@ -99,7 +101,7 @@ public final class CertificateFiles {
                 : Optional.empty();
     }
 
-    /** Returns when both are on disk. */
+    /** Writes the certificate and roots, and syncs them to disk. */
     public void write(NodeCredentials credentials) throws IOException {
         writeRoots(credentials.roots());
         write(credentials.certificate());

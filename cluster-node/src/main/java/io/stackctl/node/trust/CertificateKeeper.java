@@ -12,36 +12,32 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/*
- * The lock guards what is wanted; the certificate itself is replaced by the one thread alone.
- */
+/* The lock guards the wanted role and issuer. Only the keeper's thread replaces the certificate. */
 /**
- * Keeps a node's certificate fresh: renews it in time, and at once when the cluster wants the node in another role. Takes
- * new roots as they come. Everything is on disk before it is used.
+ * Renews a node's certificate before it expires, and immediately when its role changes. Also installs new root
+ * certificates. Everything is saved to disk before it is used.
  */
 public final class CertificateKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateKeeper.class);
     private static final String EXPIRED = "Swarm certificates have expired. ";
 
-    /** What helps a node whose certificate has ended. */
+    /** Returns the message and remedy for a node whose certificate has expired. */
     public static String expired(Node.Role role) {
         return EXPIRED
                 + switch (role) {
                     case WORKER ->
-                        "To replace them, join again: stackctl swarm join --token TOKEN MANAGER:2377. The node stays what it"
-                                + " is, and its containers run on.";
+                        "To replace them, rejoin: stackctl swarm join --token TOKEN MANAGER:2377. The node keeps its " + "identity, and its containers keep running.";
                     case MANAGER ->
-                        "This manager makes itself another; where it cannot, its log says why. Then join again with a"
-                                + " manager's token, or, when no manager is left, run: stackctl cluster recover";
+                        "This manager issues itself a new certificate. If that fails, see its log for the cause, then " + "rejoin with a manager token or, if no manager is left, run: stackctl cluster recover";
                 };
     }
 
-    /** Has a request certified by a manager. */
+    /** Gets a signing request signed by a manager. */
     public interface Renewal {
         /**
-         * The new certificate and what leads from it to the root, as PEM.
+         * Returns the new certificate and its chain, as PEM.
          *
-         * @throws TrustException it cannot be had now; says why
+         * @throws TrustException if the certificate cannot be issued now
          */
         String renew(byte[] signingRequest) throws TrustException, InterruptedException;
     }
@@ -56,12 +52,12 @@ public final class CertificateKeeper implements AutoCloseable {
     private final Condition news = lock.newCondition();
     private final Thread thread;
     private Optional<Wanted> wanted = Optional.empty();
-    /** The root that the certificate shall lead to, PEM. */
+    /** The root that the certificate must chain to, as PEM. */
     private Optional<String> issuer = Optional.empty();
 
     private boolean atOnce;
 
-    /** What the cluster wants the node to be. {@code incarnation}: 0 for whichever it is. */
+    /** The role that the cluster wants the node to have. An {@code incarnation} of 0 matches any. */
     public record Wanted(Node.Role role, int incarnation) {
         boolean isSaidBy(NodeCertificate certificate) {
             return role == certificate.role()
@@ -69,12 +65,12 @@ public final class CertificateKeeper implements AutoCloseable {
         }
     }
 
-    /** Hears what becomes of the certificate. */
+    /** Receives certificate changes. */
     public interface Listener {
-        /** Of each new certificate, once it is in use. */
+        /** Called for each new certificate once it is in use. */
         void renewed(NodeCertificate certificate);
 
-        /** The certificate leads to the root that it shall lead to, and this node believes that root; its digest. */
+        /** Called with the wanted root's digest once the node trusts that root and its certificate chains to it. */
         void certified(String root);
     }
 
@@ -98,7 +94,7 @@ public final class CertificateKeeper implements AutoCloseable {
         thread.start();
     }
 
-    /** What the cluster wants this node to be. */
+    /** Sets the role that the cluster wants this node to have. */
     public void wanted(Wanted next) {
         lock.lock();
         try {
@@ -109,7 +105,7 @@ public final class CertificateKeeper implements AutoCloseable {
         }
     }
 
-    /** To which root the certificate shall lead, PEM. Comes after the roots to believe. */
+    /** Sets the root, as PEM, that the certificate must chain to. Call after {@link #trust}. */
     public void issuedBy(String root) {
         lock.lock();
         try {
@@ -121,7 +117,7 @@ public final class CertificateKeeper implements AutoCloseable {
         tellCertified();
     }
 
-    /** Has a new key certified now: the present one may have been seen. */
+    /** Renews the certificate with a new key now, because the current key may have been exposed. */
     public void renewNow() {
         lock.lock();
         try {
@@ -145,7 +141,7 @@ public final class CertificateKeeper implements AutoCloseable {
                 .ifPresent(pem -> listener.certified(JoinToken.digestInHex(pem)));
     }
 
-    /** Believes other roots from now on; the same ones again are no news. */
+    /** Replaces the trusted roots. Does nothing if they are unchanged. */
     public void trust(String roots) {
         if (roots.equals(credentials.roots())) {
             return;
@@ -154,9 +150,9 @@ public final class CertificateKeeper implements AutoCloseable {
             ClusterRoots.paths(roots);
             files.writeRoots(roots);
             credentials.trust(roots);
-            LOG.info("the cluster has the root {} now", JoinToken.digestInHex(roots));
+            LOG.info("the cluster's root certificate is now {}", JoinToken.digestInHex(roots));
         } catch (TrustException | IOException failure) {
-            LOG.warn("the cluster's new root cannot be used: {}", failure.getMessage());
+            LOG.warn("cannot use the cluster's new root certificate: {}", failure.getMessage());
         }
     }
 
@@ -177,7 +173,7 @@ public final class CertificateKeeper implements AutoCloseable {
                 }
             }
         } catch (InterruptedException _) {
-            // The daemon stops, or the node leaves.
+            // The daemon is stopping, or the node is leaving.
         }
     }
 
@@ -187,7 +183,7 @@ public final class CertificateKeeper implements AutoCloseable {
         try {
             while (!otherwise() && clock.instant().isBefore(at)) {
                 var left = Duration.between(clock.instant(), at);
-                // A clock that is set is noticed within a minute.
+                // Wake up every minute to notice clock changes.
                 var _ = news.awaitNanos(Math.min(left.toNanos(), TimeUnit.MINUTES.toNanos(1)));
             }
         } finally {
@@ -204,7 +200,7 @@ public final class CertificateKeeper implements AutoCloseable {
         }
     }
 
-    /** Whether the certificate is another than it should be. */
+    /** Returns whether the certificate must be renewed now, regardless of its age. */
     private boolean otherwise() {
         var own = credentials.certificate();
         return atOnce
@@ -212,7 +208,7 @@ public final class CertificateKeeper implements AutoCloseable {
                 || issuer.map(root -> !own.leadsTo(root)).orElse(false);
     }
 
-    /** Not all nodes at once come for certificates of a new root. */
+    /** Adds a random delay during a root rotation, so that nodes do not all renew at once. */
     private void spread() throws InterruptedException {
         if (everybodyRenews()) {
             TimeUnit.NANOSECONDS.sleep(random.nextLong(TrustLimits.ROTATION_SPREAD.toNanos()));
@@ -233,11 +229,11 @@ public final class CertificateKeeper implements AutoCloseable {
         try {
             var fresh = request.certified(renewal.renew(request.encoded()));
             if (!fresh.node().equals(credentials.certificate().node())) {
-                throw new TrustException("the new certificate is of node " + fresh.node());
+                throw new TrustException("the new certificate was issued for another node: " + fresh.node());
             }
             files.write(fresh);
             credentials.renew(fresh);
-            LOG.info("the certificate of this node was renewed: {} until {}", fresh.role(), fresh.expires());
+            LOG.info("renewed this node's certificate: role {}, valid until {}", fresh.role(), fresh.expires());
             lock.lock();
             try {
                 atOnce = false;
@@ -250,7 +246,7 @@ public final class CertificateKeeper implements AutoCloseable {
         } catch (TrustException | IOException failure) {
             var own = credentials.certificate();
             LOG.warn(
-                    "the certificate of this node could not be renewed: {}{}",
+                    "cannot renew this node's certificate: {}{}",
                     failure.getMessage(),
                     own.holdsAt(clock.instant()) ? "" : ". " + expired(own.role()));
             return false;

@@ -6,12 +6,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * What two machines' clocks said at one moment.
+ * The clock readings of two hosts at the same moment.
  *
- * @param blur how far the two readings may lie apart in time
+ * @param blur the measurement uncertainty
  */
 public record ClockSkew(Instant here, Instant there, Duration blur) {
-    /** The difference as far as one question tells; {@code asked} and {@code answered} by this clock. */
+    /** Estimates the skew from one round trip. {@code asked} and {@code answered} are local times. */
     public static ClockSkew between(Instant asked, Instant there, Instant answered) {
         var trip = Duration.between(asked, answered);
         return new ClockSkew(
@@ -22,18 +22,17 @@ public record ClockSkew(Instant here, Instant there, Duration blur) {
         return Duration.between(here, there).abs().minus(blur).compareTo(limit) > 0;
     }
 
-    /** A sentence with both clocks, when the difference matters. */
+    /** Returns a warning with both readings if the skew is significant. */
     public Optional<String> warning() {
         return exceeds(TrustLimits.CLOCK_SKEW_TOLD) ? Optional.of(sentence()) : Optional.empty();
     }
 
-    /** Whether certificates may not hold yet, or any more, for one of the two. */
+    /** Returns whether the skew could make certificates invalid on one of the hosts. */
     public boolean breaksTrust() {
         return exceeds(TrustLimits.CLOCK_SKEW_REFUSED);
     }
 
     public String sentence() {
-        return "the clock of this machine says " + here.truncatedTo(ChronoUnit.SECONDS) + ", the manager's says "
-                + there.truncatedTo(ChronoUnit.SECONDS);
+        return "this host's clock reads " + here.truncatedTo(ChronoUnit.SECONDS) + ", but the manager's reads " + there.truncatedTo(ChronoUnit.SECONDS);
     }
 }

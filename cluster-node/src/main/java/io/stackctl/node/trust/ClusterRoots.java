@@ -11,8 +11,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Believes the nodes and clients of one cluster. Besides the path to a root it asks that the certificate names the cluster, for one
- * root may serve several, and that a server is a manager.
+ * The trust manager for one cluster's nodes and clients. Besides a chain to a root, it requires that the certificate
+ * names this cluster, because one root may serve several, and that a server is a manager.
  */
 final class ClusterRoots extends X509ExtendedTrustManager {
     private final ClusterId cluster;
@@ -37,7 +37,7 @@ final class ClusterRoots extends X509ExtendedTrustManager {
         return new Trusted(pem, paths(pem));
     }
 
-    /** The platform's rules for paths, from these roots. */
+    /** Returns the JDK's standard path validation for these roots. */
     static X509ExtendedTrustManager paths(String pem) throws TrustException {
         return CertificatePaths.to(Pem.certificates(pem));
     }
@@ -47,7 +47,7 @@ final class ClusterRoots extends X509ExtendedTrustManager {
             var subject = Holder.of(chain[0]);
             if (!subject.cluster().equals(cluster)) {
                 throw new CertificateException(
-                        "the certificate is of cluster " + subject.cluster() + ", this node of " + cluster);
+                        "the certificate belongs to cluster " + subject.cluster() + ", but this node belongs to cluster " + cluster);
             }
             return subject;
         } catch (TrustException e) {
@@ -57,7 +57,7 @@ final class ClusterRoots extends X509ExtendedTrustManager {
 
     private void manager(X509Certificate[] chain) throws CertificateException {
         if (!(ofCluster(chain) instanceof Subject subject)) {
-            throw new CertificateException("the certificate is of a client, which serves nobody");
+            throw new CertificateException("the server did not present a node certificate");
         }
         if (subject.role() != Node.Role.MANAGER) {
             throw new CertificateException("node " + subject.node() + " is not a manager");

@@ -11,8 +11,8 @@ import io.stackctl.wire.MetadataRoom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes channels to managers with a node's credentials. A channel outlives a renewal of the certificate: its next
- * connection shows the new one.
+ * Creates channels to managers with a node's credentials. After a certificate renewal, a channel presents the new
+ * certificate on its next connection.
  */
 public final class Dialer {
     private final EventLoops loops;
@@ -23,17 +23,19 @@ public final class Dialer {
         this.credentials = credentials;
     }
 
-    /** To whichever manager answers there. Connects with the first call; the caller closes it. */
+    /**
+     * Creates a channel to any manager at this address. It connects on the first call, and the caller must close it.
+     */
     public ManagedChannel dial(PeerAddress address) {
         return open(address, Subject.MANAGER, loops, credentials.client());
     }
 
-    /** To that very manager: another one at its address is not believed. */
+    /** Creates a channel to a specific manager. Any other manager at this address is rejected. */
     public ManagedChannel dial(PeerAddress address, NodeId node) {
         return open(address, node.value(), loops, credentials.client());
     }
 
-    /** {@code name}: what the other end's certificate must say. */
+    /** {@code name} must appear in the server's certificate. */
     static ManagedChannel open(PeerAddress address, String name, EventLoops loops, SslContext context) {
         return NettyChannelBuilder.forAddress(address.host(), address.port())
                 .channelType(loops.socketType())
@@ -44,7 +46,7 @@ public final class Dialer {
                 .intercept(MetadataRoom.told())
                 .keepAliveTime(TrustLimits.KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
                 .keepAliveTimeout(TrustLimits.KEEP_ALIVE_ANSWER.toSeconds(), TimeUnit.SECONDS)
-                // Nodes reach each other directly, whatever proxy the machine has for the world.
+                // Nodes connect directly, even if the host is configured with a proxy.
                 .proxyDetector(_ -> null)
                 .sslContext(context)
                 .overrideAuthority(name)

@@ -26,12 +26,12 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Certificates signed by somebody outside of the cluster, by the protocol of cfssl over https; as Docker does it. The
- * manager shows its own certificate there. What comes back is believed only when it is what was asked for.
+ * Gets certificates signed by an external CA, using the CFSSL protocol over HTTPS as Docker does. The manager
+ * authenticates with its own certificate. A response is accepted only if it matches the request.
  */
 public final class ExternalAuthority implements Issuer {
     private static final JsonMapper JSON = JsonMapper.shared();
-    /** The signing profile for authorities, by Docker's convention. */
+    /** The signing profile for CA certificates, by Docker's convention. */
     private static final String PROFILE_OF_AUTHORITIES = "CA";
 
     private final List<Trust.External> urls;
@@ -48,7 +48,9 @@ public final class ExternalAuthority implements Issuer {
         this.sockets = sockets(own, ClusterRoots.paths(believed));
     }
 
-    /** Those that make certificates for a cluster now; empty when there are none. {@code own}: what the manager shows. */
+    /**
+     * Returns the external CAs that currently sign for a cluster, if any. {@code own} holds the manager's credentials.
+     */
     public static Optional<ExternalAuthority> of(Trust trust, Optional<NodeCredentials> own) {
         var root = trust.issuingRoot();
         var urls = trust.externals().stream()
@@ -60,28 +62,27 @@ public final class ExternalAuthority implements Issuer {
                     ? Optional.empty()
                     : Optional.of(new ExternalAuthority(urls, root, crossSigned, own, trust.believed()));
         } catch (TrustException e) {
-            throw new IllegalStateException("the cluster's root was checked before it was stored", e);
+            throw new IllegalStateException("the cluster's root certificate is invalid, although it was validated before it was stored", e);
         }
     }
 
-    /** Refuses what is no address of such an authority, before it is kept. */
+    /** Validates an external CA's URL before it is stored. */
     public static void check(String url) throws TrustException {
         try {
             var uri = new URI(url);
             if (!"https".equals(uri.getScheme()) || uri.getHost() == null) {
-                throw new TrustException("an external CA is asked over https, and this is no such URL: " + url);
+                throw new TrustException("the external CA URL must be an https URL: " + url);
             }
         } catch (URISyntaxException e) {
-            throw new TrustException("invalid URL of an external CA: " + url, e);
+            throw new TrustException("invalid external CA URL: " + url, e);
         }
     }
 
-    /** Refuses a root that is another than the one to sign for; both PEM. Empty ones are not compared. */
+    /** Rejects a root that differs from the root to sign for. Both are PEM; nothing is compared if either is empty. */
     public static void check(String url, String root, String signedFor) throws TrustException {
         if (!root.isEmpty() && !signedFor.isEmpty() && !Pem.certificates(root).equals(Pem.certificates(signedFor))) {
             throw new TrustException(
-                    "the cacert= of external CA " + url + " is another root than the one it would sign"
-                            + " for. To change the root of the swarm to it: swarm ca --rotate --ca-cert FILE --external-ca ...");
+                    "the cacert= of external CA " + url + " differs from the root certificate that it would sign for. To make it the swarm's root, run: " + "swarm ca --rotate --ca-cert FILE --external-ca ...");
         }
     }
 
@@ -96,7 +97,7 @@ public final class ExternalAuthority implements Issuer {
                     new SecureRandom());
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS cannot be set up", e);
+            throw new IllegalStateException("cannot set up TLS", e);
         }
     }
 
@@ -118,7 +119,7 @@ public final class ExternalAuthority implements Issuer {
         return chain;
     }
 
-    /** The key of a root in a certificate of this one's; the request is the new root's own. */
+    /** Gets a new root's key cross-signed by this CA. {@code request} is the new root's signing request. */
     String crossSign(X509Certificate next, byte[] request) throws TrustException {
         var body = JSON.createObjectNode();
         body.putArray("hosts");
@@ -126,8 +127,7 @@ public final class ExternalAuthority implements Issuer {
         body.put("profile", PROFILE_OF_AUTHORITIES);
         var made = Pem.certificates(asked(body)).getFirst();
         if (!made.getPublicKey().equals(next.getPublicKey()) || made.getBasicConstraints() < 0) {
-            throw new TrustException("the external CA did not sign the new root as an authority; its profile \""
-                    + PROFILE_OF_AUTHORITIES + "\" has to do that");
+            throw new TrustException("the external CA did not sign the new root as a CA certificate; its \"" + PROFILE_OF_AUTHORITIES + "\" profile must issue CA certificates");
         }
         return Pem.certificates(List.of(made));
     }
@@ -137,17 +137,17 @@ public final class ExternalAuthority implements Issuer {
         var own = certificates.getFirst();
         if (!own.getPublicKey().equals(Authority.proven(request))
                 || !Holder.of(own).equals(expected)) {
-            throw new TrustException("the external CA made a certificate of something else than was asked for");
+            throw new TrustException("the external CA issued a certificate that does not match the request");
         }
         try {
             ClusterRoots.paths(root).checkClientTrusted(certificates.toArray(X509Certificate[]::new), "UNKNOWN");
         } catch (CertificateException e) {
             throw new TrustException(
-                    "the external CA made a certificate that does not lead to the swarm's root: " + e.getMessage(), e);
+                    "the external CA issued a certificate that does not chain to the swarm's root certificate: " + e.getMessage(), e);
         }
     }
 
-    /** The first that answers; the reasons of all when none does. */
+    /** Tries each URL and returns the first certificate. If all fail, throws with every reason. */
     private String asked(ObjectNode body) throws TrustException {
         var reasons = new ArrayList<String>();
         for (var external : urls) {
@@ -157,7 +157,7 @@ public final class ExternalAuthority implements Issuer {
                 reasons.add(external.url() + ": " + failure.getMessage());
             }
         }
-        throw new TrustException("no external CA signs: " + String.join("; ", reasons));
+        throw new TrustException("no external CA signed the request: " + String.join("; ", reasons));
     }
 
     private String asked(String url, ObjectNode body) throws IOException, TrustException {
@@ -188,6 +188,6 @@ public final class ExternalAuthority implements Issuer {
             return Pem.certificates(Pem.certificates(certificate));
         }
         var message = answer.path("errors").path(0).path("message").asString("");
-        throw new TrustException("it answers " + code + (message.isEmpty() ? "" : ": " + message));
+        throw new TrustException("HTTP status " + code + (message.isEmpty() ? "" : ": " + message));
     }
 }

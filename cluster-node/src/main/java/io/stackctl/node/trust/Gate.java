@@ -12,7 +12,7 @@ import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 
-/** Lets in who may make a call of gRPC. */
+/** A gRPC interceptor that authorizes each call. */
 final class Gate implements ServerInterceptor {
     private final Admission admission;
 

@@ -10,22 +10,22 @@ import java.util.List;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 
-/** Whom a certificate of a cluster names: CN is its own name, OU what it is, O the cluster; as docker has it. */
+/** The subject of a cluster certificate. As in Docker, CN is its name, OU its role and O the cluster. */
 public sealed interface Holder permits Subject, Operator, ToolServer {
     ClusterId cluster();
 
-    /** What it is. */
+    /** The organizational unit, which gives the holder's role. */
     String unit();
 
     String name();
 
-    /** What TLS may call it. */
+    /** The subject alternative names. */
     List<String> hosts();
 
     /**
-     * Reads it.
+     * Parses a certificate's subject.
      *
-     * @throws TrustException it is of something else
+     * @throws TrustException if it is not a cluster certificate
      */
     static Holder of(X509Certificate certificate) throws TrustException {
         var name = certificate.getSubjectX500Principal().getName();
@@ -41,10 +41,10 @@ public sealed interface Holder permits Subject, Operator, ToolServer {
                     new Subject(new NodeId(own), Node.Role.WORKER, Subject.incarnation(own, certificate), cluster);
                 case Operator.UNIT -> new Operator(new ClientId(own), cluster);
                 case ToolServer.UNIT -> new ToolServer(new NodeId(own), ToolServer.names(certificate), cluster);
-                default -> throw new TrustException("not the certificate of a node or client: " + name);
+                default -> throw new TrustException("not a node or client certificate: " + name);
             };
         } catch (InvalidNameException | CertificateParsingException | IllegalArgumentException e) {
-            throw new TrustException("not the certificate of a node or client: " + name, e);
+            throw new TrustException("not a node or client certificate: " + name, e);
         }
     }
 

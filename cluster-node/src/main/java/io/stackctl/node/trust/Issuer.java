@@ -6,19 +6,19 @@ import io.stackctl.cluster.NodeId;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Makes certificates: the cluster's own authority, or one outside of it. */
+/** Issues certificates, as the cluster's own CA or an external CA. */
 public interface Issuer {
     /**
-     * A certificate for the key in the request, with the subject that the caller says.
+     * Issues a certificate for the request's key, with the subject that the caller specifies.
      *
-     * @param request PKCS #10; its own subject does not count
-     * @param life from {@code now}; never longer than the authority's own
-     * @return the certificate and what leads from it to the root, as PEM
-     * @throws TrustException the request cannot be signed
+     * @param request a PKCS #10 request, whose subject is ignored
+     * @param life the validity from {@code now}, capped at the CA's own expiry
+     * @return the certificate and its chain, as PEM
+     * @throws TrustException if the request cannot be signed
      */
     String issue(byte[] request, Holder holder, Duration life, Instant now) throws TrustException;
 
-    /** As above, for a node. */
+    /** Issues a node certificate. */
     default String issue(byte[] request, NodeId node, Node.Role role, ClusterId cluster, Duration life, Instant now)
             throws TrustException {
         return issue(request, new Subject(node, role, cluster), life, now);

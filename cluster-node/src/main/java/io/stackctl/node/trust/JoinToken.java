@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a machine needs to become a node: the digest of the cluster's root, by which it knows the managers, and a secret,
- * by which they know it. In docker's shape: {@code SWMTKN-1-DIGEST-SECRET}, both in base 36.
+ * A join token in Docker's format, {@code SWMTKN-1-DIGEST-SECRET}, with both parts in base 36. The digest of the root
+ * certificate authenticates the managers, and the secret authenticates the joining host.
  *
  * @param digest SHA-256 of the root's PEM, 50 characters
  * @param secret 16 random bytes, 25 characters
@@ -28,26 +28,26 @@ public record JoinToken(String digest, String secret) {
     private static final Pattern SHAPE =
             Pattern.compile(PREFIX + "([0-9a-z]{" + DIGEST_LENGTH + "})-([0-9a-z]{" + SECRET_LENGTH + "})");
 
-    /** Empty when it is not a join token. */
+    /** Returns empty if the text is not a join token. */
     public static Optional<JoinToken> parse(String text) {
         var matcher = SHAPE.matcher(text.strip());
         return matcher.matches() ? Optional.of(new JoinToken(matcher.group(1), matcher.group(2))) : Optional.empty();
     }
 
-    /** The token with which a machine joins that cluster in that role. */
+    /** Returns the cluster's join token for this role. */
     public static JoinToken of(Trust trust, Node.Role role) {
         var secret = new String(trust.secret(role).toArray(), StandardCharsets.US_ASCII);
         return new JoinToken(base36(sha256(trust.root()), DIGEST_LENGTH), secret);
     }
 
-    /** A secret nobody has yet. */
+    /** Generates a random secret. */
     public static Bytes newSecret() {
         var bytes = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(bytes);
         return Bytes.of(base36(bytes, SECRET_LENGTH).getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** What whoever brings this token may become; takes the same time for every wrong one. */
+    /** Returns the role that this token grants, if any. Compares in constant time. */
     public Optional<Node.Role> roleIn(Trust trust) {
         var brought = secret.getBytes(StandardCharsets.US_ASCII);
         boolean manager = MessageDigest.isEqual(brought, trust.managerSecret().toArray());
@@ -62,9 +62,9 @@ public record JoinToken(String digest, String secret) {
     }
 
     /**
-     * Checks that a root is the one that the token speaks of.
+     * Checks that a root certificate matches the token's digest.
      *
-     * @throws TrustException it is another
+     * @throws TrustException if it does not
      */
     public void checkRoot(String root) throws TrustException {
         if (!base36(sha256(root), DIGEST_LENGTH).equals(digest)) {
@@ -73,17 +73,17 @@ public record JoinToken(String digest, String secret) {
         }
     }
 
-    /** Digest of a root as docker shows it. */
+    /** Returns a root certificate's digest as Docker displays it. */
     public static String digestInHex(String root) {
         return "sha256:" + HexFormat.of().formatHex(sha256(root));
     }
 
-    /** The whole token, with its secret. */
+    /** The full token, including its secret. */
     public String text() {
         return PREFIX + digest + "-" + secret;
     }
 
-    /** Without the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return PREFIX + digest + "-***";

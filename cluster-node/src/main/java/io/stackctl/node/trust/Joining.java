@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A machine's way into a cluster: asks a manager for the root, believes it when its digest is the token's, then has its
- * own key certified. The key never leaves the machine, and the token goes to nobody before the root is believed.
+ * The client side of the join protocol: fetches the root certificate from a manager, verifies it against the token's
+ * digest, and requests a certificate. The private key never leaves the host, and the token is sent only after the root
+ * is verified.
  */
 public final class Joining {
     private final EventLoops loops;
@@ -33,10 +34,10 @@ public final class Joining {
     }
 
     /**
-     * What the machine asks to be.
+     * A request to join.
      *
-     * @param address where it will listen; without a host the one that the manager sees
-     * @param ended the certificate of a node that comes back as what it was
+     * @param address the advertise address; without a host, the manager uses the connection's source address
+     * @param ended the expired certificate of a node that rejoins with its old identity
      */
     public record Wish(
             String requestId,
@@ -45,7 +46,7 @@ public final class Joining {
             String hostname,
             String address,
             Optional<NodeCertificate> ended) {
-        /** Of a machine that is no node yet. */
+        /** Creates the request of a host that is not a node yet. */
         public Wish(
                 String requestId,
                 JoinToken token,
@@ -57,18 +58,18 @@ public final class Joining {
     }
 
     /**
-     * What it became.
+     * The result of joining.
      *
-     * @param managers where to find them
-     * @param warning about the clocks
+     * @param managers the managers' addresses
+     * @param warning reports clock skew
      */
     public record Joined(NodeCredentials credentials, List<PeerAddress> managers, Optional<String> warning) {}
 
     /**
-     * Joins by whichever of the managers answers. One that answers, and says that nobody leads, is asked again for a while:
-     * so it is in the second after another manager joined.
+     * Joins through any manager that responds. Retries for a while if there is no leader, which happens briefly after
+     * another manager joins.
      *
-     * @throws TrustException none does, or they refuse; says what helps
+     * @throws TrustException if no manager responds or the request is rejected
      */
     public Joined join(Wish wish, List<PeerAddress> managers) throws TrustException {
         long end = System.nanoTime() + TrustLimits.JOIN_WAIT.toNanos();
@@ -78,7 +79,7 @@ public final class Joining {
                     return joined;
                 }
                 case Answer.Elsewhere(var leader) ->
-                    throw new TrustException("the managers send this machine around, last to " + leader);
+                    throw new TrustException("too many redirects between managers, the last to " + leader);
                 case Answer.Unreachable(var why) -> throw why;
                 case Answer.Later(var why) -> {
                     if (System.nanoTime() - end >= 0) {
@@ -99,12 +100,15 @@ public final class Joining {
         }
     }
 
-    /** Asks the managers in turn, and who they say that leads. One that asks for patience does not speak for the others. */
+    /**
+     * Tries each manager and follows redirects to the leader. A temporary failure at one manager does not skip the
+     * others.
+     */
     private Answer round(Wish wish, List<PeerAddress> managers) throws TrustException {
         var next = managers.getFirst();
         int others = 1;
         boolean sent = false;
-        Answer last = new Answer.Unreachable(new TrustException("no manager was named"));
+        Answer last = new Answer.Unreachable(new TrustException("no manager address was specified"));
         Optional<Answer> later = Optional.empty();
         for (int attempt = 0; attempt < TrustLimits.REDIRECTS + managers.size(); attempt++) {
             last = attempt(wish, next);
@@ -119,7 +123,7 @@ public final class Joining {
                 }
                 case Answer.Later _ -> later = Optional.of(last);
                 case Answer.Unreachable(var why) -> {
-                    // A leader that is gone has a successor soon.
+                    // An unreachable leader will soon be replaced.
                     later = sent ? Optional.of(new Answer.Later(why)) : later;
                 }
             }
@@ -138,7 +142,7 @@ public final class Joining {
 
         record Unreachable(TrustException why) implements Answer {}
 
-        /** The managers are electing, as they do for a moment when another one has joined. */
+        /** An election is in progress, as happens briefly after another manager joins. */
         record Later(TrustException why) implements Answer {}
     }
 
@@ -152,7 +156,7 @@ public final class Joining {
         wish.token().checkRoot(root.pem);
         if (root.skew.breaksTrust()) {
             throw new TrustException(
-                    root.skew.sentence() + ": certificates would not hold for both; set the wrong one right");
+                    root.skew.sentence() + ": certificates would be invalid on one of the hosts; synchronize their clocks");
         }
         var request = SigningRequest.create();
         try {
@@ -233,7 +237,7 @@ public final class Joining {
 
     private static TrustException unreachable(PeerAddress manager, StatusRuntimeException failure) {
         return new TrustException(
-                "manager " + manager + " cannot be reached: " + sentence(failure.getStatus()), failure);
+                "cannot reach manager " + manager + ": " + sentence(failure.getStatus()), failure);
     }
 
     private static String sentence(Status status) {

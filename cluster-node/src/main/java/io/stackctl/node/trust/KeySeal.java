@@ -2,9 +2,9 @@ package io.stackctl.node.trust;
 
 import java.util.Optional;
 
-/** Seals the private key of a manager on its disk, where the swarm locks its managers. */
+/** Encrypts a manager's private key on disk while autolock is on. */
 public interface KeySeal {
-    /** Seals nothing: keys lie in clear, for their owner alone. */
+    /** Encrypts nothing. Keys are protected only by file permissions. */
     KeySeal NONE = new KeySeal() {
         @Override
         public Optional<byte[]> seal(byte[] key) {
@@ -22,12 +22,12 @@ public interface KeySeal {
         }
     };
 
-    /** Empty when the key is to lie in clear. */
+    /** Returns empty if the key is to be stored unencrypted. */
     Optional<byte[]> seal(byte[] key);
 
-    /** Empty when it was changed, or sealed with what is not here. */
+    /** Returns empty if the data was modified or its data key is not available. */
     Optional<byte[]> open(byte[] sealed);
 
-    /** Whether it is sealed as {@link #seal} does it now. */
+    /** Returns whether it is encrypted with the data key that {@link #seal} currently uses. */
     boolean isCurrent(byte[] sealed);
 }

@@ -7,20 +7,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Tells a client's certificate that this manager has not heard of yet from one that was revoked: the state has neither. Only those are
- * kept that are new enough for the question to arise.
+ * Distinguishes a revoked client certificate from a new certificate that has not replicated to this manager yet;
+ * neither is in the state. Only recently issued certificates are tracked.
  */
 final class NewClients {
     private final ConcurrentMap<ClientId, Instant> heard = new ConcurrentHashMap<>();
 
-    /** The state has it. */
+    /** Records that the certificate is in the state. */
     void heard(ClientId client, Instant issued, Instant now) {
         if (isNew(issued, now) && heard.putIfAbsent(client, issued) == null) {
             heard.values().removeIf(other -> !isNew(other, now));
         }
     }
 
-    /** Whether another manager may have made it since; asked for one that the state does not have. */
+    /** For a certificate that is not in the state, returns whether another manager may have just issued it. */
     boolean mayBeNews(ClientId client, Instant issued, Instant now) {
         return isNew(issued, now) && !heard.containsKey(client);
     }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The way from a cluster's root to another: the old root vouches for the new one, so that nodes that know only the old one
- * believe certificates of the new. The rules are Docker's.
+ * Starts a root CA rotation, following Docker's rules. The old root cross-signs the new root, so that nodes that trust
+ * only the old root accept new certificates.
  */
 public final class NextRoot {
     private final Trust trust;
     private final Optional<NodeCredentials> own;
     private final Instant now;
 
-    /** {@code own}: what this manager shows to an external CA. */
+    /** {@code own} holds the credentials that this manager presents to an external CA. */
     public NextRoot(Trust trust, Optional<NodeCredentials> own, Instant now) {
         this.trust = trust;
         this.own = own;
@@ -23,23 +23,26 @@ public final class NextRoot {
     }
 
     /**
-     * What is to be rotated to; PEM, empty for a root that is made here.
+     * The root to rotate to, as PEM; empty to generate a root.
      *
-     * @param rootKey empty when the urls sign
+     * @param rootKey empty if the external CAs at {@code urls} sign
      */
     public record Wish(String root, String rootKey, List<String> urls) {
         public Wish {
             urls = List.copyOf(urls);
         }
 
-        /** Without the key. */
+        /** Omits the key. */
         @Override
         public String toString() {
             return "Wish[" + urls + "]";
         }
     }
 
-    /** A trust with the rotation begun; with none when the wish is the root that there is, which ends one under way. */
+    /**
+     * Returns the trust settings with the rotation started. Requesting the current root cancels any rotation in
+     * progress instead.
+     */
     public Trust begin(Wish wish) throws TrustException {
         if (wish.rootKey().isEmpty() && !wish.root().isEmpty()) {
             return beginOutside(wish);
@@ -60,7 +63,7 @@ public final class NextRoot {
         var certificate = Roots.checked(wish.root(), now);
         var root = Pem.certificates(List.of(certificate));
         if (wish.urls().isEmpty()) {
-            throw new TrustException("a root without its key needs an external CA that has it");
+            throw new TrustException("a root certificate without its private key requires an external CA");
         }
         var externals = more(Authority.externals(wish.urls(), root));
         if (root.equals(trust.root())) {
@@ -80,7 +83,7 @@ public final class NextRoot {
         }
     }
 
-    /** With the externals of the present root: they sign again if the rotation is given up. */
+    /** Keeps the current root's external CAs, which sign again if the rotation is canceled. */
     private List<Trust.External> more(List<Trust.External> added) {
         var kept = trust.externals().stream()
                 .filter(external -> external.root().equals(trust.root()) && !added.contains(external));
@@ -99,7 +102,6 @@ public final class NextRoot {
     private ExternalAuthority oldOutside() throws TrustException {
         return ExternalAuthority.of(trust.with(Optional.empty()), own)
                 .orElseThrow(
-                        () -> new TrustException("the key of the present root is not here, and no external CA of it"
-                                + " is known that could sign the new one; see swarm update --external-ca"));
+                        () -> new TrustException("cannot cross-sign the new root certificate: the swarm has neither the current root's key nor " + "an external CA for it; see swarm update --external-ca"));
     }
 }

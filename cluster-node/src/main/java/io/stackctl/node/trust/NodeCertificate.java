@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A node's certificate with its key, and what leads from it to the root.
+ * A node's certificate with its key and chain.
  *
- * @param chain the node's own first
+ * @param chain starts with the node's own certificate
  */
 public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subject subject) {
     private static final double RENEW_FROM = 0.5;
@@ -25,15 +25,15 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
     }
 
     /**
-     * A certificate with its key.
+     * Pairs a certificate chain with its key.
      *
-     * @throws TrustException it is not a node's certificate, or not of this key
+     * @throws TrustException if it is not a node certificate or does not match the key
      */
     public static NodeCertificate of(PrivateKey key, String chain) throws TrustException {
         var certificates = Pem.certificates(chain);
         var own = certificates.getFirst();
         if (!Signing.fits(key, own.getPublicKey())) {
-            throw new TrustException("the certificate is not of this node's key");
+            throw new TrustException("the certificate does not match this node's key");
         }
         return new NodeCertificate(key, certificates, Subject.of(own));
     }
@@ -54,7 +54,7 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
         return chain.getFirst().getNotAfter().toInstant();
     }
 
-    /** Whether a root vouches for it, directly or by what is in its chain. */
+    /** Returns whether the certificate chains to this root. */
     boolean leadsTo(String root) {
         try {
             ClusterRoots.paths(root).checkClientTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
@@ -64,7 +64,7 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
         }
     }
 
-    /** When the first certificate of a chain ends; PEM. */
+    /** Returns the expiry of the first certificate in a PEM chain. */
     public static Instant expires(String chain) throws TrustException {
         return Pem.certificates(chain).getFirst().getNotAfter().toInstant();
     }
@@ -73,7 +73,10 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
         return time.isBefore(expires());
     }
 
-    /** Some time between half and four fifths of its life, so that nodes of one age do not come all at once. */
+    /**
+     * Returns a random time between 50% and 80% of the lifetime, so that nodes of the same age do not all renew at
+     * once.
+     */
     Instant renewAt(RandomGenerator random) {
         var issued = chain.getFirst().getNotBefore().toInstant().plus(Authority.BACK_DATED);
         var from = issued.isBefore(expires()) ? issued : expires();
@@ -86,7 +89,7 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
         return Pem.certificates(chain);
     }
 
-    /** Without the key. */
+    /** Omits the key. */
     @Override
     public String toString() {
         return "NodeCertificate[" + subject + ", until " + expires() + "]";

@@ -21,10 +21,10 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * What a node shows and whom it believes. Both can be replaced at any time: what was opened with a context that came
- * from here before uses the new ones from its next handshake on.
+ * A node's certificate and trusted roots. Both can be replaced at any time, and existing TLS contexts use the new
+ * values from their next handshake.
  *
- * <p>Sessions of TLS are not resumed: a resumed one would go on to show the certificate it was made with.
+ * <p>TLS sessions are not resumed, because a resumed session would keep its original certificate.
  */
 public final class NodeCredentials {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
@@ -44,9 +44,9 @@ public final class NodeCredentials {
     }
 
     /**
-     * What a node shows and believes at first.
+     * Creates a node's initial credentials.
      *
-     * @throws TrustException the roots cannot be read
+     * @throws TrustException if the roots cannot be parsed
      */
     public static NodeCredentials of(NodeCertificate certificate, String roots) throws TrustException {
         return new NodeCredentials(new NodeKeys(certificate), new ClusterRoots(certificate.cluster(), roots));
@@ -56,17 +56,17 @@ public final class NodeCredentials {
         return keys.current();
     }
 
-    /** PEM. */
+    /** The trusted roots, as PEM. */
     public String roots() {
         return roots.current();
     }
 
-    /** What this node shows, for connections that are not to nodes. */
+    /** The key manager, for connections to servers that are not nodes. */
     NodeKeys shown() {
         return keys;
     }
 
-    /** By whom others are known here, for connections that are not from nodes. */
+    /** The trust manager, for connections from clients that are not nodes. */
     ClusterRoots believed() {
         return roots;
     }
@@ -76,19 +76,19 @@ public final class NodeCredentials {
     }
 
     /**
-     * Believes other roots from now on.
+     * Replaces the trusted roots.
      *
-     * @throws TrustException the roots cannot be read; the old ones stay
+     * @throws TrustException if the roots cannot be parsed; the old roots are kept
      */
     public void trust(String pem) throws TrustException {
         roots.replace(pem);
     }
 
     /**
-     * For a server: callers may show a certificate, and one that is shown must be of this cluster.
+     * Returns a server context. A client certificate is optional, but must belong to this cluster if presented.
      *
-     * <p>Without netty's builder: before its first server it loads all of BouncyCastle to find out about a matter that only
-     * clients have, and nodes would find a port that opens half a second later.
+     * <p>Avoids Netty's builder, which loads all of Bouncy Castle for a check that matters only to clients and would
+     * delay opening the port by half a second.
      */
     public SslContext server() {
         try {
@@ -105,11 +105,11 @@ public final class NodeCredentials {
                     PROTOCOLS,
                     false);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS cannot be set up", e);
+            throw new IllegalStateException("cannot set up TLS", e);
         }
     }
 
-    /** For a client that dials managers of this cluster. */
+    /** Returns a client context for connecting to this cluster's managers. */
     public SslContext client() {
         try {
             return GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
@@ -119,11 +119,11 @@ public final class NodeCredentials {
                     .sessionTimeout(SESSION_SECONDS)
                     .build();
         } catch (SSLException e) {
-            throw new IllegalStateException("TLS cannot be set up", e);
+            throw new IllegalStateException("cannot set up TLS", e);
         }
     }
 
-    /** For a client that has no certificate yet. {@code believed}: whom it believes. */
+    /** Returns a context for a client without a certificate. {@code believed} verifies the server. */
     static SslContext anonymousClient(X509ExtendedTrustManager believed) {
         try {
             return GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
@@ -131,7 +131,7 @@ public final class NodeCredentials {
                     .trustManager(believed)
                     .build();
         } catch (SSLException e) {
-            throw new IllegalStateException("TLS cannot be set up", e);
+            throw new IllegalStateException("cannot set up TLS", e);
         }
     }
 }

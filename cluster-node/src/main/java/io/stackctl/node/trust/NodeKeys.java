@@ -11,8 +11,9 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's certificate and key for TLS, replaceable while connections live. A handshake asks first for a name, then for
- * the certificate, then for the key; the name tells certificates apart, so that those of one handshake belong together.
+ * A key manager whose certificate can be replaced while connections are open. A handshake requests the alias, the
+ * certificate and the key in separate calls. Each certificate has its own alias, so a handshake always gets a matching
+ * pair.
  */
 final class NodeKeys extends X509ExtendedKeyManager {
     private volatile Held held;

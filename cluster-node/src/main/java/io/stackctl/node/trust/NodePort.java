@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The one port by which the nodes of a cluster reach this one: mutual TLS 1.3, and for each service a rule who may call
- * it. Services come and go while it is open; a node that is no manager has none.
+ * The single port on which other nodes reach this node, with mutual TLS 1.3 and an access rule for each service.
+ * Services can be added and removed while it is open. A worker serves none.
  */
 public final class NodePort implements AutoCloseable {
     private final Supplier<ClusterState> state;
@@ -75,10 +75,10 @@ public final class NodePort implements AutoCloseable {
     }
 
     /**
-     * Opens it; nothing is served yet.
+     * Opens the port without any services.
      *
-     * @param state who belongs to the cluster, by the newest that this node knows
-     * @throws IOException the address cannot be had
+     * @param state supplies the latest cluster state, which determines membership
+     * @throws IOException if the address cannot be bound
      */
     public static NodePort open(
             InetSocketAddress address,
@@ -90,28 +90,28 @@ public final class NodePort implements AutoCloseable {
         return new NodePort(address, loops, credentials, state, clock);
     }
 
-    /** Where it listens; the port that was given when 0 was asked for. */
+    /** The bound port, which is the assigned port if 0 was requested. */
     public int port() {
         return server.getPort();
     }
 
-    /** Serves it from now on; whoever makes a call finds the {@link Caller} in the context. */
+    /** Adds a service. Its handlers find the {@link Caller} in the gRPC context. */
     public void serve(BindableService service, Access access) {
         var gate = new Gate(new Admission(access, state, clock, connections));
         services.add(ServerInterceptors.intercept(service, gate));
     }
 
-    /** The full names of all calls that are served, in their order. */
+    /** The sorted full names of all served methods. */
     public List<String> methods() {
         return services.names();
     }
 
-    /** Serves nothing any more; the port stays open. */
+    /** Removes all services and keeps the port open. */
     public void serveNothing() {
         services.clear();
     }
 
-    /** Ends the connections of nodes that the state no longer grants what their certificates say. */
+    /** Closes the connections of callers whose certificates are no longer authorized by the state. */
     public void expel(ClusterState newest) {
         connections.check(newest, clock.instant());
     }

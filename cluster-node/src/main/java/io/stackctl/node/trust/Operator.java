@@ -4,7 +4,10 @@ import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterId;
 import java.util.List;
 
-/** An operator's tool, which calls managers over the network with a certificate of its own. It is no node, and serves nobody. */
+/**
+ * The subject of a client certificate, which an operator uses to call managers over the network. It is not a node and
+ * cannot act as a server.
+ */
 public record Operator(ClientId id, ClusterId cluster) implements Holder {
     static final String UNIT = "swarm-client";
 

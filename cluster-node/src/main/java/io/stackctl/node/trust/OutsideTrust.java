@@ -9,7 +9,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Believes servers outside of the cluster: those with a certificate of its root, and those that the platform believes. */
+/** Trusts external servers whose certificates chain to the cluster's root or to a system root. */
 final class OutsideTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager roots;
     private final X509ExtendedTrustManager platform;
@@ -51,18 +51,18 @@ final class OutsideTrust extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, @Nullable Socket socket)
             throws CertificateException {
-        throw new CertificateException("nobody calls here");
+        throw new CertificateException("this trust manager does not accept clients");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
             throws CertificateException {
-        throw new CertificateException("nobody calls here");
+        throw new CertificateException("this trust manager does not accept clients");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        throw new CertificateException("nobody calls here");
+        throw new CertificateException("this trust manager does not accept clients");
     }
 
     @Override

@@ -5,18 +5,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where a node is reached.
+ * A node's network address.
  *
- * @param host an address or a name, without brackets
+ * @param host an IP address or hostname, without brackets
  */
 public record PeerAddress(String host, int port) {
-    /** Docker's. */
+    /** The same as Docker's. */
     public static final int DEFAULT_PORT = 2377;
 
     private static final int LAST_PORT = 65_535;
     private static final Pattern SHAPE = Pattern.compile("(?:\\[([^\\]]+)]|([^:\\[\\]]*))(?::(\\d{1,5}))?");
 
-    /** Reads {@code HOST}, {@code HOST:PORT} or {@code [IPV6]:PORT}; the host may be empty. */
+    /** Parses {@code HOST}, {@code HOST:PORT} or {@code [IPV6]:PORT}. The host may be empty. */
     public static Optional<PeerAddress> parse(String text) {
         var matcher = SHAPE.matcher(text.strip());
         if (!matcher.matches()) {
@@ -33,7 +33,7 @@ public record PeerAddress(String host, int port) {
         return new PeerAddress(other, port);
     }
 
-    /** In the form that {@link #parse} reads. */
+    /** Uses the format that {@link #parse} reads. */
     @Override
     public String toString() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;

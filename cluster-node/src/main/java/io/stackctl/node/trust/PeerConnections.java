@@ -14,15 +14,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /*
- * gRPC's server has no means to end one connection. So the listening socket's pipeline shows us each connection that it
- * accepts, before gRPC gets it; calls then tell whose it is, by the address of the other end.
+ * gRPC's server cannot close a single connection. A handler in the listening socket's pipeline therefore records each
+ * accepted connection before gRPC gets it, and calls identify its owner by remote address.
  */
-/** The connections to a node's port, so that those of a node or client that lost its place can be ended. */
+/** Tracks the connections to a node's port, so that they can be closed when a node or client loses access. */
 final class PeerConnections {
     private final ConcurrentMap<SocketAddress, Channel> open = new ConcurrentHashMap<>();
     private final ConcurrentMap<SocketAddress, Owner> owners = new ConcurrentHashMap<>();
 
-    /** Connections by which somebody was taken for a manager, and may still be served as one. */
+    /** Connections on which a caller was authorized as a manager and may still be served as a manager. */
     private final Set<SocketAddress> managing = ConcurrentHashMap.newKeySet();
 
     private record Owner(Holder holder, Instant expires) {
@@ -42,7 +42,7 @@ final class PeerConnections {
         }
     }
 
-    /** For the pipeline of the listening socket. */
+    /** Returns the handler for the listening socket's pipeline. */
     ChannelInboundHandlerAdapter watcher() {
         return new ChannelInboundHandlerAdapter() {
             @Override
@@ -74,18 +74,18 @@ final class PeerConnections {
         }
     }
 
-    /** Somebody is served there as a manager from now on. False when that was known. */
+    /** Records that the connection is used by a manager. Returns false if that was already known. */
     boolean manages(SocketAddress address) {
         return open.containsKey(address) && managing.add(address);
     }
 
     /**
-     * Ends those of nodes and clients that are gone from the state, or less in it than they were when they called, or out of date. One
-     * that was a manager and has called only since it is a worker stays: it comes for the certificate of a worker.
+     * Closes the connections of callers that were removed or demoted, or whose certificates expired. A former manager
+     * that has called only since its demotion keeps its connection, because it needs a worker certificate.
      */
     void check(ClusterState state, Instant now) {
         if (state.settings().id().isEmpty()) {
-            // It comes over one of them.
+            // There is no state yet. It will arrive over one of these connections.
             return;
         }
         for (Map.Entry<SocketAddress, Owner> entry : new ArrayList<>(owners.entrySet())) {
@@ -96,7 +96,7 @@ final class PeerConnections {
         }
     }
 
-    /** At once: asked from above, HTTP/2 would let the calls under way come to their end first. */
+    /** Closes below the HTTP/2 handler, which would otherwise wait for calls in flight. */
     private static void end(Channel connection) {
         var lowest = connection.pipeline().firstContext();
         var _ = lowest == null ? connection.close() : lowest.close();

@@ -14,13 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Certificates and keys as text. */
+/** Reads and writes certificates and keys as PEM. */
 final class Pem {
     private static final String SEALED = "STACKCTL SEALED PRIVATE KEY";
 
     private Pem() {}
 
-    /** A signing request, PKCS #10. */
+    /** Encodes a PKCS #10 signing request. */
     static String request(byte[] encoded) {
         return PemBlock.write("CERTIFICATE REQUEST", encoded);
     }
@@ -31,7 +31,7 @@ final class Pem {
             try {
                 text.append(PemBlock.write(PemBlock.CERTIFICATE, certificate.getEncoded()));
             } catch (CertificateEncodingException e) {
-                throw new IllegalStateException("a certificate that was read can be written", e);
+                throw new IllegalStateException("cannot encode a parsed certificate", e);
             }
         }
         return text.toString();
@@ -45,10 +45,10 @@ final class Pem {
                 certificates.add((X509Certificate) factory.generateCertificate(new ByteArrayInputStream(der)));
             }
         } catch (CertificateException e) {
-            throw new TrustException("a certificate cannot be read: " + e.getMessage(), e);
+            throw new TrustException("cannot parse the certificate: " + e.getMessage(), e);
         }
         if (certificates.isEmpty()) {
-            throw new TrustException("there is no certificate in PEM form");
+            throw new TrustException("no PEM-encoded certificate found");
         }
         return certificates;
     }
@@ -61,19 +61,19 @@ final class Pem {
         return PemBlock.write(SEALED, sealed);
     }
 
-    /** A key that {@link #sealedKey} wrote; empty when there is none. */
+    /** Reads a key that {@link #sealedKey} wrote; empty if there is none. */
     static Optional<byte[]> sealedKey(String text) throws TrustException {
         return blocks(SEALED, text).stream().findFirst();
     }
 
-    /** An elliptic curve or RSA key, as PKCS #8. */
+    /** Reads an EC or RSA key in PKCS #8 format. */
     static PrivateKey key(String text) throws TrustException {
         var blocks = blocks(PemBlock.KEY, text);
         if (blocks.size() != 1) {
             throw new TrustException(
                     text.contains("EC PRIVATE KEY") || text.contains("RSA PRIVATE KEY")
-                            ? "the key is not PKCS #8; make it so with: openssl pkcs8 -topk8 -nocrypt"
-                            : "there is no single private key in PEM form (PKCS #8, not encrypted)");
+                            ? "the key is not in PKCS #8 format; convert it with: openssl pkcs8 -topk8 -nocrypt"
+                            : "expected exactly one PEM-encoded private key (PKCS #8, unencrypted)");
         }
         return key(blocks.getFirst());
     }
@@ -81,10 +81,10 @@ final class Pem {
     static PrivateKey key(byte[] pkcs8) throws TrustException {
         return key("EC", pkcs8)
                 .or(() -> key("RSA", pkcs8))
-                .orElseThrow(() -> new TrustException("the private key is neither of an elliptic curve nor RSA"));
+                .orElseThrow(() -> new TrustException("the private key is neither an EC nor an RSA key"));
     }
 
-    /** Empty when it is a key of another kind. */
+    /** Returns empty if the key uses another algorithm. */
     private static Optional<PrivateKey> key(String algorithm, byte[] pkcs8) {
         try {
             return Optional.of(KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8)));
@@ -100,7 +100,7 @@ final class Pem {
                     .map(PemBlock::bytes)
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw new TrustException("a PEM block cannot be read: " + e.getMessage(), e);
+            throw new TrustException("cannot parse a PEM block: " + e.getMessage(), e);
         }
     }
 }

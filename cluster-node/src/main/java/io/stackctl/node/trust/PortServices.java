@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a node's port serves at this moment. */
+/** The registry of the methods that a node's port currently serves. */
 final class PortServices extends HandlerRegistry {
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
 

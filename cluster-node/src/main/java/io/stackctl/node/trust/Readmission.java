@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The proof that whoever asks for a certificate is a node whose own has ended. No connection takes that certificate any more,
- * so the request brings it, and is signed with its key: a join token alone makes nobody another node.
+ * Proves that a signing request comes from a node whose certificate has expired. TLS rejects that certificate, so the
+ * request carries it and is signed with its key. A join token alone is not enough to take over a node's identity.
  *
- * @param chain the certificate that has ended, and what leads from it to the root; PEM
- * @param proof the signature of its key below the signing request
+ * @param chain the expired certificate and its chain, as PEM
+ * @param proof the signature over the signing request, made with the expired certificate's key
  */
 public record Readmission(String chain, Bytes proof) {
     private static final byte[] PURPOSE = "stackctl: another certificate for ".getBytes(StandardCharsets.US_ASCII);
@@ -34,16 +34,16 @@ public record Readmission(String chain, Bytes proof) {
     }
 
     /**
-     * Who asks.
+     * Verifies the proof and returns the node's identity.
      *
-     * @throws TrustException the certificate was not made by this cluster, or the request not by its owner
+     * @throws TrustException if this cluster did not issue the certificate, or its owner did not sign the request
      */
     public Subject proven(byte[] signingRequest, Trust trust, ClusterId cluster) throws TrustException {
         var certificates = Pem.certificates(chain);
         var own = certificates.getFirst();
         var subject = Subject.of(own);
         if (!subject.cluster().equals(cluster) || !ledTo(trust.believed(), certificates)) {
-            throw new TrustException("the certificate that has ended is not of this swarm");
+            throw new TrustException("the expired certificate was not issued by this swarm");
         }
         if (!isSigned(own.getPublicKey(), signingRequest)) {
             throw new TrustException("the request does not come from node " + subject.node());
@@ -51,7 +51,7 @@ public record Readmission(String chain, Bytes proof) {
         return subject;
     }
 
-    /** Whether a root vouched for it until its last second. */
+    /** Returns whether the certificate chained to one of the roots at the moment it expired. */
     private static boolean ledTo(String roots, List<X509Certificate> chain) throws TrustException {
         var own = chain.getFirst();
         var target = new X509CertSelector();
@@ -79,7 +79,7 @@ public record Readmission(String chain, Bytes proof) {
             signer.update(signingRequest);
             return signer.sign();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a node's own key signs", e);
+            throw new IllegalStateException("cannot sign with the node's own key", e);
         }
     }
 

@@ -9,13 +9,13 @@ import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.proto.Problem;
 import io.stackctl.wire.proto.ProblemKind;
 
-/** What a node is told that is not in the cluster's state. */
+/** Builds the error for a node that is not in the cluster state. */
 public final class Removal {
     private Removal() {}
 
     /**
-     * Only a node that was taken out hears that it was, and ends what it runs: one that this manager has never heard of may have
-     * joined since, or after the backup that the cluster was restored from.
+     * Only a node that was explicitly removed gets the trailer that makes it stop its tasks. An unknown node may have
+     * joined recently, or after the backup that the cluster was restored from.
      */
     public static StatusException refusal(NodeId node, ClusterState state) {
         var trailers = new Metadata();

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
 
-/** What a root certificate must be to serve a cluster. Source: Docker's rules. */
+/** Validates a root certificate for a cluster, following Docker's rules. */
 final class Roots {
     private static final Duration LEAST_LIFE = Duration.ofDays(365);
 
@@ -16,24 +16,23 @@ final class Roots {
             throws TrustException {
         var root = checked(pem, now);
         if (!root.getPublicKey().getAlgorithm().equals(keyAlgorithm) || !hasKey.test(root.getPublicKey())) {
-            throw new TrustException("the certificate and the key do not belong together");
+            throw new TrustException("the certificate does not match the key");
         }
         return root;
     }
 
-    /** A root whose key is elsewhere. */
+    /** Validates a root certificate without its key. */
     static X509Certificate checked(String pem, Instant now) throws TrustException {
         var certificates = Pem.certificates(pem);
         if (certificates.size() != 1) {
-            throw new TrustException("the root is one certificate, and here are " + certificates.size());
+            throw new TrustException("expected exactly one root certificate, found " + certificates.size());
         }
         var root = certificates.getFirst();
         if (root.getBasicConstraints() < 0) {
-            throw new TrustException("the certificate is not one of an authority (CA:TRUE is missing)");
+            throw new TrustException("the certificate is not a CA certificate (CA:TRUE is missing)");
         }
         if (root.getNotAfter().toInstant().isBefore(now.plus(LEAST_LIFE))) {
-            throw new TrustException("the root must hold for another year at least, and ends at "
-                    + root.getNotAfter().toInstant());
+            throw new TrustException("the root certificate must be valid for at least one more year, but expires at " + root.getNotAfter().toInstant());
         }
         return root;
     }

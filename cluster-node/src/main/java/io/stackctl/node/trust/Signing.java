@@ -10,7 +10,7 @@ import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 
-/** Keys and signatures: P-256 for our own, RSA for a root that the user brings. */
+/** Key generation and signature algorithms. Generated keys use P-256; a user-supplied root may use RSA. */
 final class Signing {
     private static final int PROBE = 32;
 
@@ -30,7 +30,7 @@ final class Signing {
         return key.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
     }
 
-    /** Whether the two keys are one pair. */
+    /** Returns whether the two keys form a pair. */
     static boolean fits(PrivateKey key, PublicKey other) {
         if (!key.getAlgorithm().equals(other.getAlgorithm())) {
             return false;

@@ -9,7 +9,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
-/** A key that a node made for itself, and the request for a certificate of it. The key never leaves the node. */
+/** A newly generated key and its certificate signing request. The key never leaves the node. */
 public final class SigningRequest {
     private static final X500Principal NOBODY = new X500Principal("CN=node");
 
@@ -33,21 +33,21 @@ public final class SigningRequest {
                     .build(signer)
                     .getEncoded();
         } catch (OperatorCreationException | IOException e) {
-            throw new IllegalStateException("a signing request cannot be made", e);
+            throw new IllegalStateException("cannot create the signing request", e);
         }
     }
 
-    /** PKCS #10. */
+    /** The request in PKCS #10 format. */
     public byte[] encoded() {
         return encoded.clone();
     }
 
-    /** The certificate that was made of this request. */
+    /** Pairs the certificate issued for this request with its key. */
     public NodeCertificate certified(String chain) throws TrustException {
         return NodeCertificate.of(keys.getPrivate(), chain);
     }
 
-    /** For a certificate that is no node's. */
+    /** The private key, for certificates that are not node certificates. */
     PrivateKey key() {
         return keys.getPrivate();
     }

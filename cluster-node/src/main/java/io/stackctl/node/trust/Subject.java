@@ -11,24 +11,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node, as its certificate names it.
+ * The subject of a node certificate.
  *
- * @param incarnation of the node when the certificate was made; it grows with each promotion. Stands among the names of the
- *     certificate, but for the first
+ * @param incarnation the node's incarnation when the certificate was issued, which grows with each promotion; values
+ *     above 1 are stored as a subject alternative name
  */
 public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cluster) implements Holder {
     static final String MANAGER = "swarm-manager";
     static final String WORKER = "swarm-worker";
 
-    /** Of a node that was never made a manager by another role. */
+    /** Creates the subject of a node that has never been promoted. */
     public Subject(NodeId node, Node.Role role, ClusterId cluster) {
         this(node, role, 1, cluster);
     }
 
     /**
-     * Whether this may be one of the managers, by a state that may be behind: a node that is not in it may be new, and one
-     * that is a worker there may have been promoted since. A promotion shows in the certificate; so that of a node that was
-     * demoted says no more than what is known already.
+     * Returns whether this node may be a manager, given a possibly outdated state. A node missing from the state may be
+     * new, and a worker may have been promoted since. A promotion raises the certificate's incarnation, so a demoted
+     * node's old certificate does not pass.
      */
     boolean mayManage(ClusterState known) {
         return role == Node.Role.MANAGER
@@ -49,9 +49,9 @@ public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cl
         return switch (Holder.of(certificate)) {
             case Subject node -> node;
             case Operator operator ->
-                throw new TrustException("not the certificate of a node, but of client " + operator.id());
+                throw new TrustException("expected a node certificate, but this is client certificate " + operator.id());
             case ToolServer server ->
-                throw new TrustException("not the certificate of a node, but of a server on node " + server.node());
+                throw new TrustException("expected a node certificate, but this is the Docker API server certificate of node " + server.node());
         };
     }
 
@@ -77,7 +77,9 @@ public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cl
         return hosts;
     }
 
-    /** Beside the names that Docker gives, because an outside authority signs these as they are asked for. */
+    /**
+     * The incarnation is an extra name next to Docker's names, because an external CA signs requested names unchanged.
+     */
     static int incarnation(String node, X509Certificate certificate) throws CertificateParsingException {
         var names =
                 Optional.ofNullable(certificate.getSubjectAlternativeNames()).orElse(List.of());

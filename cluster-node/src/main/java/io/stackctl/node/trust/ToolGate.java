@@ -20,7 +20,10 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** Lets Docker's tools in from other machines: who may call a manager as an operator, by the same certificates and the same checks. */
+/**
+ * TLS and authorization for remote Docker API clients. Uses the same client certificates and checks as operator calls
+ * to a manager.
+ */
 public final class ToolGate {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
     private static final char[] NO_PASSWORD = {};
@@ -32,10 +35,10 @@ public final class ToolGate {
     private volatile JdkSslContext context;
 
     /**
-     * Opens nothing yet.
+     * Creates the gate without opening a port.
      *
-     * @param own says which certificates are believed
-     * @param request for whose key {@code chain} was made, a certificate for a {@link ToolServer} as PEM
+     * @param own supplies the trusted roots
+     * @param request holds the key for {@code chain}, a {@link ToolServer} certificate as PEM
      */
     public ToolGate(
             NodeCredentials own,
@@ -50,7 +53,7 @@ public final class ToolGate {
         this.context = context(own, request, chain);
     }
 
-    /** Shows another certificate from the next connection on. */
+    /** Replaces the server certificate for new connections. */
     public void show(SigningRequest request, String chain) throws TrustException {
         context = context(own, request, chain);
     }
@@ -72,16 +75,16 @@ public final class ToolGate {
             return new JdkSslContext(
                     tls, false, null, IdentityCipherSuiteFilter.INSTANCE, null, ClientAuth.REQUIRE, PROTOCOLS, false);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("TLS cannot be set up", e);
+            throw new IllegalStateException("cannot set up TLS", e);
         }
     }
 
-    /** For the pipeline of the listening socket. */
+    /** Returns the handler for the listening socket's pipeline. */
     public ChannelHandler watcher() {
         return connections.watcher();
     }
 
-    /** For the pipeline of a connection, where bytes arrive. */
+    /** Returns the TLS handler for the start of a connection's pipeline. */
     public SslHandler encryption(ByteBufAllocator allocator) {
         var handler = context.newHandler(allocator);
         handler.setHandshakeTimeoutMillis(TrustLimits.HANDSHAKE.toMillis());
@@ -89,16 +92,16 @@ public final class ToolGate {
     }
 
     /**
-     * Looks again who is at the other end, before each request.
+     * Authorizes the client again before each request.
      *
-     * @throws StatusException nobody who may make it; says why
+     * @throws StatusException if the client is not authorized
      */
     public void check(Channel connection) throws StatusException {
         var session = connection.pipeline().get(SslHandler.class).engine().getSession();
         var _ = admission.admitted(Admission.certificate(session), Optional.of(connection.remoteAddress()));
     }
 
-    /** Ends the connections of those that the state lets in no more. */
+    /** Closes the connections of clients that the state no longer authorizes. */
     public void expel(ClusterState newest) {
         connections.check(newest, clock.instant());
     }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A manager as Docker's tools find it. They look for the name that they dialled, which the certificates of nodes do not have.
- * This one opens nothing: it serves, and no node takes its holder for another.
+ * The subject of a manager's Docker API server certificate. Docker clients verify the name that they dialed, which node
+ * certificates do not contain. This certificate is only for serving and grants no access to any node.
  *
- * @param names names and addresses of the machine
+ * @param names the host's names and addresses
  */
 public record ToolServer(NodeId node, List<String> names, ClusterId cluster) implements Holder {
     static final String UNIT = "docker-api";
@@ -26,7 +26,7 @@ public record ToolServer(NodeId node, List<String> names, ClusterId cluster) imp
         return NetUtil.isValidIpV4Address(name) || NetUtil.isValidIpV6Address(name);
     }
 
-    /** An address of IPv6 can be written in many ways. */
+    /** Normalizes IPv6 addresses, which have many notations. */
     private static String canonical(String name) {
         return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(name))
                 .map(InetAddress::getHostAddress)

@@ -1,6 +1,6 @@
 package io.stackctl.node.trust;
 
-/** A certificate, key, token or signing request that cannot be used; the message says why, in a sentence for people. */
+/** Thrown if a certificate, key, token or signing request is unusable. The message is suitable for users. */
 public final class TrustException extends Exception {
     private static final long serialVersionUID = 1;
 

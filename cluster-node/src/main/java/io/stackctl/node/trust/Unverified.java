@@ -7,8 +7,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Believes anybody. For one question only: a machine that joins asks for the root's certificate, which is no secret, and
- * compares what it got with the digest in its token.
+ * Trusts any certificate. Used only by a joining host to fetch the root certificate, which is public and is then
+ * verified against the digest in the join token.
  */
 final class Unverified extends X509ExtendedTrustManager {
     @Override

@@ -1,7 +1,7 @@
 /**
- * How the nodes of a cluster know each other: the cluster's own certificate authority ({@link io.stackctl.node.trust.Authority}),
- * join tokens, a node's credentials on disk and on the wire ({@link io.stackctl.node.trust.NodeCredentials}), and who may
- * call what on the one port of a node ({@link io.stackctl.node.trust.NodePort}). Knows the state, but not the control loop.
+ * Mutual TLS between the nodes of a cluster: the certificate authority ({@link io.stackctl.node.trust.Authority}), join
+ * tokens, a node's credentials ({@link io.stackctl.node.trust.NodeCredentials}), and authorization on the node's single
+ * port ({@link io.stackctl.node.trust.NodePort}). Depends on the cluster state, but not on the control loop.
  */
 @NullMarked
 package io.stackctl.node.trust;

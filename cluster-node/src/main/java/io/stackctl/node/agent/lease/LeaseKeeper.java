@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * It stops containers itself: the runner of a task may be held up by a slow engine or in a stop with a long grace. As
- * long as a lease is over it looks again and again, so a container whose start was under way is found as well.
+ * The keeper stops containers itself, because a task's runner may be blocked by a slow engine or a long stop grace
+ * period. It keeps polling while a lease is expired, so it also catches a container that was still starting.
  */
-/** Stops the tasks whose leases are over, in time for them to have ended by then. */
+/** Stops tasks early enough that they have exited when their leases expire. */
 public final class LeaseKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
     private static final Duration IDLE = Duration.ofHours(1);
@@ -37,18 +37,18 @@ public final class LeaseKeeper implements AutoCloseable {
     private final Consumer<TaskKey> stopped;
     private final Consumer<TaskKey> idle;
     private final Set<TaskKey> ending = ConcurrentHashMap.newKeySet();
-    /** Tasks whose engine did not do what it was asked; it is asked often, and told of once. */
+    /** Tasks that the engine failed to stop. The stop is retried often, but logged only once. */
     private final Set<TaskKey> troubled = ConcurrentHashMap.newKeySet();
 
     private final News news = new News();
     private final Thread thread;
 
     /**
-     * A keeper for one life of the node.
+     * Creates a keeper for one run of the node.
      *
-     * @param tasks those with a lease that have not ended
-     * @param stopped called with a task that was stopped
-     * @param idle called with a task whose lease is over, and that does not run
+     * @param tasks the tasks that have a lease and have not ended
+     * @param stopped called for each task that was stopped
+     * @param idle called for each task whose lease has expired and that is not running
      */
     public LeaseKeeper(
             ContainerRuntime runtime,
@@ -68,12 +68,14 @@ public final class LeaseKeeper implements AutoCloseable {
         thread.start();
     }
 
-    /** Other tasks may have leases now. */
+    /** Signals that the set of tasks with a lease may have changed. */
     public void changed() {
         news.raise();
     }
 
-    /** Ends what should have ended while no daemon ran; returns when that is done, or the engine takes too long. */
+    /**
+     * Stops tasks whose leases expired while the daemon was down. Blocks until they have stopped or a timeout passes.
+     */
     public void endOverdue(Collection<TaskAssignment> kept) {
         var threads = new ArrayList<Thread>();
         for (var task : kept) {
@@ -94,11 +96,11 @@ public final class LeaseKeeper implements AutoCloseable {
                 news.await(pass());
             }
         } catch (InterruptedException _) {
-            // The daemon stops; the next one reads when the leases end.
+            // The daemon is stopping. The next daemon reads the lease times from disk.
         }
     }
 
-    /** How long until there may be something to do. */
+    /** Stops overdue tasks and returns the time until the next check. */
     private Duration pass() {
         var wait = IDLE;
         for (var task : tasks.get()) {
@@ -125,7 +127,7 @@ public final class LeaseKeeper implements AutoCloseable {
             } else if (overdue(task)) {
                 leases.end(task.key());
                 LOG.warn(
-                        "task {} is stopped: its lease is over, no manager was heard of for that long",
+                        "stopping task {}: its lease expired without contact with a manager",
                         task.key().task());
                 runtime.stop(running.get(), leases.stopGrace(task));
                 stopped.accept(task.key());
@@ -133,7 +135,7 @@ public final class LeaseKeeper implements AutoCloseable {
             troubled.remove(task.key());
         } catch (RuntimeFailure failure) {
             if (troubled.add(task.key())) {
-                LOG.warn("task {} may run beyond its lease: {}", task.key().task(), failure.text());
+                LOG.warn("cannot stop task {}, so it may run past its lease: {}", task.key().task(), failure.text());
             }
         }
     }
@@ -141,7 +143,7 @@ public final class LeaseKeeper implements AutoCloseable {
     private Optional<String> running(TaskAssignment task) throws RuntimeFailure {
         var named = runtime.inspect(Labels.containerName(task));
         if (named.isEmpty()) {
-            // It may have been renamed.
+            // The container may have been renamed.
             return runtime.containers().stream()
                     .filter(container -> container.running()
                             && container.task().equals(task.key().task().value()))

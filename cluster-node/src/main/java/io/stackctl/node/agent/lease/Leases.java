@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * The file is written with each renewal and never forced to the disk: it is for the next daemon of this run of the
- * machine, and after another one no container runs that a lease could be for. What is lost makes leases end early.
+ * The file is written on each renewal but never synced. It only has to survive a daemon restart, because no leased
+ * container is running after a reboot. A lost write only makes leases expire early.
  */
 /**
- * Until when the node's tasks with a lease may run: so long after this node sent the last heartbeat that a leader
- * acknowledged. It is kept in a file, for a daemon that is started again.
+ * Tracks when the leases of the node's tasks expire. A lease counts from the time this node sent the last heartbeat
+ * that a leader acknowledged. That time is saved to a file so that it survives a daemon restart.
  */
 public final class Leases {
     private static final Logger LOG = LoggerFactory.getLogger(Leases.class);
@@ -43,12 +43,12 @@ public final class Leases {
         this.renewed = kept();
     }
 
-    /** As an earlier daemon of the node left them in that file. */
+    /** Loads the leases that an earlier daemon saved in this file. */
     public static Leases at(Path file) {
         return new Leases(new KernelClock(), file);
     }
 
-    /** Calls back when a leader is heard of again after a while. */
+    /** Sets the callback to run when contact with a leader resumes after a gap. */
     public void onRevival(Runnable callback) {
         onRevival = callback;
     }
@@ -57,12 +57,12 @@ public final class Leases {
         return clock;
     }
 
-    /** The time by which heartbeats and leases are counted. */
+    /** The current time on the clock used for heartbeats and leases. */
     public Duration now() {
         return clock.uptime();
     }
 
-    /** A leader acknowledged a heartbeat that was sent then. */
+    /** Records that a leader acknowledged the heartbeat sent at this time. */
     public void renew(Duration sent) {
         boolean revived;
         synchronized (this) {
@@ -78,25 +78,25 @@ public final class Leases {
         }
     }
 
-    /** All are over now. */
+    /** Expires all leases immediately. */
     public synchronized void lapse() {
         renewed = Optional.empty();
     }
 
-    /** Whether the task may be started: it has no lease, or one that is not about to end. */
+    /** Returns whether the task may start: it has no lease, or its lease is not about to expire. */
     public boolean allow(TaskAssignment task) {
         return untilStop(task)
                 .map(left -> left.compareTo(AgentLimits.LEASE_START) > 0)
                 .orElse(true);
     }
 
-    /** How long until the stop of the task has to begin, not positive when it should have begun; empty without a lease. */
+    /** Returns the time until the task must begin stopping: zero or negative if overdue, empty without a lease. */
     Optional<Duration> untilStop(TaskAssignment task) {
         return lease(task)
                 .map(lease -> until(lease.stopsAfter(task.spec().container().stopGrace())));
     }
 
-    /** What the task may take to stop now that its time has come. */
+    /** Returns the stop grace period that remains before the task's lease expires. */
     Duration stopGrace(TaskAssignment task) {
         var lease = lease(task).orElseThrow();
         var usual = task.spec().container().stopGrace();
@@ -114,7 +114,7 @@ public final class Leases {
                 .orElse(Duration.ZERO);
     }
 
-    /** The task is being stopped since its lease is over. */
+    /** Records that the task is being stopped because its lease expired. */
     void end(TaskKey task) {
         ended.add(task);
     }
@@ -137,10 +137,10 @@ public final class Leases {
                 return Optional.empty();
             }
             var sent = Duration.ofMillis(Long.parseLong(words[1]));
-            // A machine within a machine has its own uptime, and the boot of the outer one.
+            // A containerized host has its own uptime but shares the boot ID of the outer host.
             return Optional.of(sent).filter(then -> then.compareTo(clock.uptime()) <= 0);
         } catch (IOException | NumberFormatException unreadable) {
-            LOG.warn("leases count as over: {} cannot be read: {}", file, unreadable.toString());
+            LOG.warn("treating leases as expired: cannot read {}: {}", file, unreadable.toString());
             return Optional.empty();
         }
     }
@@ -155,7 +155,7 @@ public final class Leases {
         } catch (IOException failure) {
             if (keeps) {
                 LOG.warn(
-                        "cannot keep leases in {}: {}; a daemon that is started again ends them early",
+                        "cannot save leases to {}: {}; they will expire early if the daemon restarts",
                         file,
                         failure.toString());
             }

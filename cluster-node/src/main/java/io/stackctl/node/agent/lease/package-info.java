@@ -1,4 +1,4 @@
-/** Leases: until when tasks may run without a word of the managers. */
+/** Leases, which limit how long tasks may run without contact with the managers. */
 @NullMarked
 package io.stackctl.node.agent.lease;
 

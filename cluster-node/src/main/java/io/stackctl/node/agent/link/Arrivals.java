@@ -9,11 +9,11 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 
-/** Notes when the last bytes of a call came, also those of a message that is not whole yet. */
+/** Records when a call last received bytes, including those of an incomplete message. */
 final class Arrivals extends ClientStreamTracer.Factory implements ClientInterceptor {
     private volatile long last = System.nanoTime();
 
-    /** How long nothing has come. */
+    /** The time since bytes were last received. */
     Duration silence() {
         return Duration.ofNanos(System.nanoTime() - last);
     }

@@ -7,19 +7,19 @@ import io.stackctl.wire.proto.ContentPiece;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 
-/** Puts together what a manager sends in pieces: one content after the other. */
+/** Reassembles the secrets and configs that a manager sends in chunks, one at a time. */
 public final class ArrivingContents {
     private final ByteArrayOutputStream arrived = new ByteArrayOutputStream();
     private Optional<ContentKey> arriving = Optional.empty();
 
-    /** The whole content, when this was its last piece. */
+    /** Adds a chunk, and returns the complete content if it was the last. */
     public Optional<Bytes> add(ContentKey key, ContentPiece piece) throws LinkBroken {
         if (piece.getOffset() == 0) {
             arrived.reset();
             arriving = Optional.of(key);
         }
         if (!arriving.equals(Optional.of(key)) || piece.getOffset() != arrived.size()) {
-            throw new LinkBroken("a piece of " + key.id() + " came out of order");
+            throw new LinkBroken("received a chunk of " + key.id() + " out of order");
         }
         arrived.writeBytes(piece.getContent().toByteArray());
         if (arrived.size() < piece.getSize()) {

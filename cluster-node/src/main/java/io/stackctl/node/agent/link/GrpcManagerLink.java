@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 public final class GrpcManagerLink implements ManagerLink {
     private final ManagerChannels channels;
 
-    /** To one manager, whose channel the caller owns. */
+    /** Creates a link to a single manager. The caller owns the channel. */
     public GrpcManagerLink(Supplier<? extends Channel> channel) {
         this(ManagerChannels.always(channel));
     }
@@ -51,7 +51,7 @@ public final class GrpcManagerLink implements ManagerLink {
                 AgentsGrpc.newBlockingV2Stub(channels.current()).publishCommand());
     }
 
-    /** The address of the manager that leads, when the one that was asked does not and knows it. */
+    /** Returns the leader's address if the manager that was called is not the leader and knows the address. */
     private static Optional<String> leader(StatusException failure) {
         return detail(failure, ProblemKind.PROBLEM_KIND_NOT_THE_LEADER);
     }
@@ -63,7 +63,7 @@ public final class GrpcManagerLink implements ManagerLink {
                 .flatMap(problem -> problem.getDetailsList().stream().findFirst());
     }
 
-    /** A word of a manager alone: whoever else answers has no certificate that the channel takes. */
+    /** Only a manager can report a removal, because the channel accepts no other certificate. */
     private static Optional<Long> removal(StatusException failure) {
         return detail(failure, ProblemKind.PROBLEM_KIND_NODE_REMOVED)
                 .filter(number -> number.matches("[1-9][0-9]{0,17}"))
@@ -86,16 +86,16 @@ public final class GrpcManagerLink implements ManagerLink {
             try {
                 if (!call.write(message, limit.toMillis(), TimeUnit.MILLISECONDS)) {
                     channels.failed(Optional.empty());
-                    throw new LinkBroken("the session is over");
+                    throw new LinkBroken("the session has ended");
                 }
             } catch (TimeoutException silence) {
                 channels.failed(Optional.empty());
-                throw new LinkBroken("the manager takes nothing", silence);
+                throw new LinkBroken("timed out sending to the manager", silence);
             } catch (IllegalStateException cancelled) {
-                // The other thread of the session has ended it.
-                throw new LinkBroken("the session is over", cancelled);
+                // The session's other thread has closed it.
+                throw new LinkBroken("the session has ended", cancelled);
             } catch (StatusException failure) {
-                // A manager that is gone is noticed here as well, and must not be dialled for ever.
+                // A send can also detect a dead manager, which must not be redialed forever.
                 channels.failed(leader(failure));
                 throw broken(failure);
             }
@@ -108,11 +108,11 @@ public final class GrpcManagerLink implements ManagerLink {
                 try {
                     return Optional.ofNullable(call.read(wait.toNanos(), TimeUnit.NANOSECONDS));
                 } catch (TimeoutException silence) {
-                    // A message that takes long on a slow link is a sign of life for as long as more of it comes.
+                    // On a slow link, a partly received message counts as a sign of life while bytes keep arriving.
                     wait = Limits.MANAGER_SILENCE.minus(arrivals.silence());
                     if (!wait.isPositive()) {
                         channels.failed(Optional.empty());
-                        throw new LinkBroken("the manager is silent", silence);
+                        throw new LinkBroken("timed out waiting for a message from the manager", silence);
                     }
                 } catch (StatusException failure) {
                     channels.failed(leader(failure));
@@ -138,7 +138,7 @@ public final class GrpcManagerLink implements ManagerLink {
 
         @Override
         public void close() {
-            call.cancel("the agent ends the session", null);
+            call.cancel("the agent closed the session", null);
         }
     }
 
@@ -164,7 +164,7 @@ public final class GrpcManagerLink implements ManagerLink {
 
         @Override
         public void close() {
-            call.cancel("the agent ends the stream", null);
+            call.cancel("the agent closed the stream", null);
         }
     }
 
@@ -194,7 +194,7 @@ public final class GrpcManagerLink implements ManagerLink {
 
         @Override
         public void close() {
-            call.cancel("the command is over", null);
+            call.cancel("the command has ended", null);
         }
     }
 }

@@ -5,18 +5,18 @@ import io.stackctl.wire.proto.Standing;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Which manager an agent speaks with. Owns the channels that it gives. */
+/** Selects the manager that an agent connects to. Owns the channels that it returns. */
 public interface ManagerChannels {
-    /** To the manager that is asked next; the same one until {@link #failed}. */
+    /** Returns the channel to the selected manager, which stays the same until {@link #failed}. */
     Channel current();
 
-    /** The session ended badly. {@code leader}: whom the manager named instead of itself, HOST:PORT. */
+    /** Reports a failed session. {@code leader} is the HOST:PORT that the manager redirected to. */
     void failed(Optional<String> leader);
 
-    /** A manager says what the node is to the cluster, and where the managers are. */
+    /** Receives the node's role and the managers' addresses from a manager. */
     void told(Standing standing);
 
-    /** One manager for ever, such as the one in the same process. */
+    /** Always uses the same manager, such as the manager in this process. */
     static ManagerChannels always(Supplier<? extends Channel> channel) {
         return new ManagerChannels() {
             @Override
@@ -26,12 +26,12 @@ public interface ManagerChannels {
 
             @Override
             public void failed(Optional<String> leader) {
-                // There is no other.
+                // There is no other manager to try.
             }
 
             @Override
             public void told(Standing standing) {
-                // It is its own manager, and knows.
+                // The node is its own manager and already has this information.
             }
         };
     }

@@ -8,9 +8,9 @@ import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.Standing;
 import java.util.Optional;
 
-/** The way from an agent to a manager. */
+/** An agent's connection to a manager. */
 public interface ManagerLink {
-    /** Opens a session with some manager. Opening may succeed before the manager is reached. */
+    /** Opens a session with any manager. This may succeed before the manager is reached. */
     Session open() throws LinkBroken;
 
     /** Opens a stream for the lines of one log request. */
@@ -23,55 +23,58 @@ public interface ManagerLink {
     interface Session extends AutoCloseable {
         void send(AgentMessage message) throws LinkBroken, InterruptedException;
 
-        /** Waits for the next message; empty when the manager ended the session. */
+        /** Waits for the next message; empty if the manager closed the session. */
         Optional<ManagerMessage> receive() throws LinkBroken, InterruptedException;
 
-        /** The manager says what the node is to the cluster, and where the managers are. */
+        /** Receives the node's role and the managers' addresses from the manager. */
         default void told(Standing standing) {}
 
-        /** What the manager says is of an earlier time: another one is to be asked. */
+        /** Reports that this manager's state is outdated, so that another manager is tried. */
         default void outdated() {}
 
-        /** Nothing more will be sent. */
+        /** Closes the sending side. */
         void finish();
 
-        /** Ends the session at once; from any thread. */
+        /** Closes the session immediately. May be called from any thread. */
         @Override
         void close();
     }
 
-    /** Takes lines; blocks while the manager is slower than we are. */
+    /** Accepts log lines, and blocks while the manager cannot keep up. */
     interface LogSink extends AutoCloseable {
-        /** False when nobody wants them any more. */
+        /** Returns false if the receiver has closed the stream. */
         boolean send(LogChunk chunk) throws LinkBroken, InterruptedException;
 
-        /** Nothing more will be sent; waits until the manager has taken all. */
+        /** Closes the sending side and waits until the manager has received everything. */
         void finish() throws LinkBroken, InterruptedException;
 
         @Override
         void close();
     }
 
-    /** One command's way to whoever asked for it. One thread sends, another receives; each waits while the other side is slower. */
+    /**
+     * The stream between a command and its client. One thread sends and another receives; each blocks while the other
+     * side cannot keep up.
+     */
     interface CommandStream extends AutoCloseable {
-        /** False when nobody wants it any more. */
+        /** Returns false if the receiver has closed the stream. */
         boolean send(ExecOutput output) throws LinkBroken, InterruptedException;
 
-        /** Waits for more input; empty when nobody is there any more. */
+        /** Waits for more input; empty if the client has disconnected. */
         Optional<ExecInput> receive() throws LinkBroken, InterruptedException;
 
-        /** Nothing more will be sent. */
+        /** Closes the sending side. */
         void finish();
 
         @Override
         void close();
     }
 
-    /** The manager cannot be reached, or turned us away; the message says which. */
+    /** Thrown when the manager is unreachable or rejects the node. The message gives the reason. */
     final class LinkBroken extends Exception {
         private static final long serialVersionUID = 1;
 
-        /** 0 for none. */
+        /** 0 if the node was not removed. */
         private final long removal;
 
         public LinkBroken(String message, Throwable cause) {
@@ -88,7 +91,7 @@ public interface ManagerLink {
             this.removal = 0;
         }
 
-        /** The precedence of the state in which the node was removed from the cluster; empty for any other trouble. */
+        /** The precedence of the state in which the node was removed from the cluster; empty for any other failure. */
         public Optional<Long> removal() {
             return removal == 0 ? Optional.empty() : Optional.of(removal);
         }

@@ -1,4 +1,4 @@
-/** The way to the managers, and what arrives by it. */
+/** The agent's connection to the managers. */
 @NullMarked
 package io.stackctl.node.agent.link;
 

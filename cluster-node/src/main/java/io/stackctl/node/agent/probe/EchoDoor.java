@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /**
- * Sends back what other nodes send by the tunnel. It answers only those that it was named, and only what begins with the
- * word of this probe; never with more than it got.
+ * Echoes probe packets that other nodes send through the tunnel. It responds only to listed nodes, only to data that
+ * starts with the probe's token, and never with more bytes than it received.
  */
 final class EchoDoor implements AutoCloseable {
     private final byte[] word;
@@ -32,11 +32,11 @@ final class EchoDoor implements AutoCloseable {
     }
 
     /**
-     * Answers from now on.
+     * Starts responding.
      *
-     * @param own where the others send
-     * @param port by UDP and TCP; 0 for one that is free
-     * @param word with which everything of this probe begins
+     * @param own the address to listen on
+     * @param port the UDP and TCP port; 0 picks a free port
+     * @param word the token that starts all data of this probe
      */
     static EchoDoor open(InetAddress own, int port, byte[] word, Set<InetAddress> members) throws IOException {
         var datagrams = new DatagramSocket(new InetSocketAddress(own, port));
@@ -60,7 +60,7 @@ final class EchoDoor implements AutoCloseable {
         return streams.getLocalPort();
     }
 
-    /** Whose packets came here. */
+    /** The addresses from which probe packets were received. */
     Set<InetAddress> heard() {
         return Set.copyOf(heard);
     }
@@ -78,7 +78,7 @@ final class EchoDoor implements AutoCloseable {
                     datagrams.send(packet);
                 }
             } catch (IOException _) {
-                // Closed, or one answer that did not leave: the other side sends again.
+                // The socket was closed, or one response failed and the sender will retry.
             }
         }
     }
@@ -93,7 +93,7 @@ final class EchoDoor implements AutoCloseable {
                     socket.close();
                 }
             } catch (IOException _) {
-                // Closed, or a connection that was gone before it was taken.
+                // The socket was closed, or the connection was reset before it was accepted.
             }
         }
     }
@@ -107,7 +107,7 @@ final class EchoDoor implements AutoCloseable {
                 socket.getOutputStream().write(data);
             }
         } catch (IOException _) {
-            // The side that began it tells what became of it.
+            // The sender reports the failure.
         } finally {
             open.release();
         }
@@ -119,7 +119,7 @@ final class EchoDoor implements AutoCloseable {
         try {
             streams.close();
         } catch (IOException _) {
-            // Nobody is left to answer either way.
+            // The responder is shutting down anyway.
         }
     }
 }

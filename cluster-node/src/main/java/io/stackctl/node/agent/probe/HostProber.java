@@ -12,14 +12,14 @@ import io.stackctl.wire.proto.TakenPortMessage;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Tells the managers what on this machine stands in the way of containers. */
+/** Reports port conflicts and firewall problems on this host to the managers. */
 public final class HostProber {
     private final Function<PortSpec, Optional<String>> holders;
     private final Function<Optional<Integer>, FirewallFaults> firewall;
 
     /**
-     * @param holders the other program that has a published port
-     * @param firewall by the tunnel's port
+     * @param holders finds the other process that occupies a published port
+     * @param firewall checks the firewall, given the tunnel port
      */
     public HostProber(
             Function<PortSpec, Optional<String>> holders, Function<Optional<Integer>, FirewallFaults> firewall) {

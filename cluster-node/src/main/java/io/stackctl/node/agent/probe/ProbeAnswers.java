@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** What one session owes the managers for their probes. */
+/** Holds the probe results that a session has yet to send. */
 public final class ProbeAnswers {
     private final WayProber ways;
     private final HostProber host;
 
-    /** By probe. Managers ask for one step of it after the other: an older answer is of no use. */
+    /** Keyed by probe. Managers request one step at a time, so a newer result replaces an older one. */
     private final SequencedMap<String, AgentMessage> unsaid = new LinkedHashMap<>();
 
     public ProbeAnswers(WayProber ways, HostProber host) {
@@ -20,7 +20,7 @@ public final class ProbeAnswers {
         this.host = host;
     }
 
-    /** Returns at once. {@code ready}: called when {@link #next} has the answer. */
+    /** Starts the probe without blocking. {@code ready} is called when {@link #next} has the result. */
     public void ask(ManagerMessage question, Runnable ready) {
         Thread.startVirtualThread(() -> {
             var answer = AgentMessage.newBuilder();
@@ -41,7 +41,7 @@ public final class ProbeAnswers {
         }
     }
 
-    /** The oldest that was not said yet. */
+    /** Returns the oldest unsent result. */
     public synchronized Optional<AgentMessage> next() {
         return Optional.ofNullable(unsaid.pollFirstEntry()).map(Map.Entry::getValue);
     }

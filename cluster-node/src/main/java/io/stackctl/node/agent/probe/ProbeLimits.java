@@ -2,45 +2,51 @@ package io.stackctl.node.agent.probe;
 
 import java.time.Duration;
 
-/** What trying out the ways between nodes, and a look at the machine, may take. */
+/** Limits for connectivity probes and host checks. */
 public final class ProbeLimits {
-    /** Where nodes send back what others send them: the port of the protocol that does just that. */
+    /** The port on which nodes echo probe packets: the standard echo port. */
     public static final int PORT = 7;
 
-    /** How long a node answers the others, should no manager end it before. */
+    /** How long a node responds to probes unless a manager ends the probe earlier. */
     static final Duration DOOR = Duration.ofSeconds(30);
 
-    /** How long a connection may take. */
+    /** The TCP connect timeout. */
     public static final Duration CONNECT = Duration.ofSeconds(2);
 
-    /** How long to wait for a datagram to come back; nodes are within 100 ms of each other. */
+    /** How long to wait for a datagram's echo. The round-trip time between nodes is under 100 ms. */
     static final Duration DATAGRAM = Duration.ofMillis(400);
 
-    /** How often a datagram is sent before it counts as lost: the first may be, while the kernel learns the way. */
+    /**
+     * How many times a datagram is sent before it counts as lost. The first may be dropped while the kernel resolves
+     * the path.
+     */
     static final int DATAGRAM_TRIES = 3;
 
-    /** How long {@link #STREAM_BYTES} may take there and back. */
+    /** The timeout for the round trip of {@link #STREAM_BYTES}. */
     static final Duration STREAM = Duration.ofSeconds(3);
 
-    /** Many full packets, and nothing to a network. */
+    /** Enough for many full-size packets, but a negligible load on the network. */
     static final int STREAM_BYTES = 64 << 10;
 
-    /** How long two nodes may take to agree on keys: a first packet that is lost is sent again after 5 s. */
+    /** The timeout for the key exchange between two nodes. A lost first packet is resent after 5 s. */
     static final Duration HANDSHAKE = Duration.ofSeconds(6);
 
-    /** The largest packet on any underlay that is in use. */
+    /** The largest packet size on any common underlay network. */
     static final int PACKET = 9_216;
 
-    /** Streams that a node answers at one time. */
+    /** The maximum number of TCP probes that a node responds to concurrently. */
     static final int STREAMS = 64;
 
-    /** Ways that one node tries at one time. */
+    /** The maximum number of network paths that a node probes concurrently. */
     static final int TARGETS = 32;
 
-    /** Taken ports that one answer names: finding a port's process means reading the open files of all. */
+    /**
+     * The maximum number of occupied ports in one report. Finding a port's process requires reading the open files of
+     * all processes.
+     */
     static final int TAKEN_PORTS = 8;
 
-    /** Answers that wait to be said. */
+    /** The maximum number of results waiting to be sent. */
     static final int ANSWERS = 256;
 
     private ProbeLimits() {}

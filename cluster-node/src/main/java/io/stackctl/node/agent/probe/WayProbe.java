@@ -13,12 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Tries out one way of the tunnel: with small packets, with the largest that the interface takes, and with a TCP connection. */
+/** Probes one network path through the tunnel with small packets, MTU-sized packets and a TCP connection. */
 final class WayProbe {
-    /** Headers of IPv4 and UDP. */
+    /** The size of the IPv4 and UDP headers. */
     private static final int HEADERS = 28;
 
-    /** What passes when the largest does not is looked for in these steps: a hit on each size that providers use. */
+    /** The granularity of the path MTU search, which matches the MTUs that providers use. */
     private static final int STEP = 10;
 
     private static final int SIZES_AT_ONCE = 24;
@@ -28,14 +28,14 @@ final class WayProbe {
     private final byte[] word;
     private final int mtu;
 
-    /** {@code mtu}: of the interface with the node's own address. */
+    /** {@code mtu} is the MTU of the interface that has the node's own address. */
     WayProbe(InetAddress own, byte[] word, int mtu) {
         this.own = own;
         this.word = word;
         this.mtu = Math.min(mtu, ProbeLimits.PACKET);
     }
 
-    /** The largest packet that came back, headers and all; 0 when not even small ones do. */
+    /** Returns the size, including headers, of the largest packet that was echoed; 0 if even small packets are lost. */
     int largest(InetSocketAddress to) {
         try (var socket = new DatagramSocket(new InetSocketAddress(own, 0))) {
             socket.connect(to);
@@ -51,7 +51,10 @@ final class WayProbe {
         }
     }
 
-    /** Narrows it down: where cards have 9000 and the way takes 1500, trying each size in turn would take half a minute. */
+    /**
+     * Narrows the range in rounds. With an interface MTU of 9000 and a path MTU of 1500, a linear search would take 30
+     * seconds.
+     */
     private int between(DatagramSocket socket, int passes, int fails) throws IOException {
         int largest = passes;
         int smallestLost = fails;
@@ -66,7 +69,7 @@ final class WayProbe {
         return largest;
     }
 
-    /** Some that lie between, at even distances, or all of them when they are few. The largest first. */
+    /** Returns evenly spaced sizes between the bounds, or all sizes if there are few, largest first. */
     private static List<Integer> sizes(int passes, int fails) {
         int first = passes / STEP + 1;
         int last = (fails - 1) / STEP;
@@ -76,7 +79,7 @@ final class WayProbe {
                 .toList();
     }
 
-    /** The largest of these packets that came back, 0 for none. They begin with the largest. */
+    /** Returns the largest size that was echoed, or 0. {@code sizes} is in descending order. */
     private int comesBack(DatagramSocket socket, List<Integer> sizes) throws IOException {
         int largest = 0;
         for (int round = 0; round < ProbeLimits.DATAGRAM_TRIES && largest == 0; round++) {
@@ -92,7 +95,7 @@ final class WayProbe {
         try {
             socket.send(new DatagramPacket(Arrays.copyOf(word, Math.max(word.length, bytes)), bytes));
         } catch (IOException refused) {
-            // The kernel knows already that it does not pass, or was told of an earlier one: as if it were lost.
+            // The kernel already knows that this size fails, or reports an earlier error. Treat the packet as lost.
         }
     }
 
@@ -117,13 +120,13 @@ final class WayProbe {
         return largest;
     }
 
-    /** What became of a TCP connection that brings much there and back; empty when it did. */
+    /** Sends bulk data over TCP and reads the echo. Returns the error, or an empty string on success. */
     String stream(InetSocketAddress to) {
         var socket = new Socket();
         var done = new CompletableFuture<String>();
         Thread.startVirtualThread(() -> done.complete(exchange(socket, to)));
         return done.completeOnTimeout(
-                        "no data passes",
+                        "the data transfer timed out",
                         ProbeLimits.CONNECT.plus(ProbeLimits.STREAM).toMillis(),
                         TimeUnit.MILLISECONDS)
                 .thenApply(said -> {
@@ -138,18 +141,18 @@ final class WayProbe {
             socket.bind(new InetSocketAddress(own, 0));
             socket.connect(to, (int) ProbeLimits.CONNECT.toMillis());
         } catch (IOException failure) {
-            return "no connection: " + failure.getMessage();
+            return "cannot connect: " + failure.getMessage();
         }
         try {
             socket.setSoTimeout((int) ProbeLimits.STREAM.toMillis());
             socket.getOutputStream().write(word);
             socket.getOutputStream().write(new byte[ProbeLimits.STREAM_BYTES]);
             int came = socket.getInputStream().readNBytes(ProbeLimits.STREAM_BYTES).length;
-            return came == ProbeLimits.STREAM_BYTES ? "" : "the connection ended after " + came + " bytes";
+            return came == ProbeLimits.STREAM_BYTES ? "" : "the connection closed after " + came + " bytes";
         } catch (SocketTimeoutException silence) {
-            return "no data passes";
+            return "the data transfer timed out";
         } catch (IOException broken) {
-            return "the connection broke: " + broken.getMessage();
+            return "the connection failed: " + broken.getMessage();
         }
     }
 
@@ -157,7 +160,7 @@ final class WayProbe {
         try {
             socket.close();
         } catch (IOException _) {
-            // It is of no use either way.
+            // The socket is no longer needed.
         }
     }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** This node's part in trying out the ways between nodes, step by step as the managers ask. One probe at a time. */
+/** Runs this node's part of a connectivity check, one step per manager request and one probe at a time. */
 public final class WayProber implements AutoCloseable {
     private final NodeId self;
     private final int port;
@@ -33,19 +33,19 @@ public final class WayProber implements AutoCloseable {
 
     private record Running(String id, EchoDoor door) {}
 
-    /** {@code port}: where the others send, by UDP and TCP; 0 for any that is free. */
+    /** {@code port} is the UDP and TCP port that other nodes send to; 0 picks a free port. */
     public WayProber(NodeId self, int port) {
         this(self, port, _ -> Optional.empty());
     }
 
-    /** {@code encrypted}: whether a node answers to encrypted packets; empty when this one has none for it. */
+    /** {@code encrypted} returns whether a node responds to encrypted packets; empty if this node sends it none. */
     public WayProber(NodeId self, int port, Function<Ipv4Address, Optional<Boolean>> encrypted) {
         this.encrypted = encrypted;
         this.self = self;
         this.port = port;
     }
 
-    /** Does one step, which may take seconds. */
+    /** Runs one step, which may take several seconds. */
     public ProbeReport answer(ProbeRequest request) {
         var report = ProbeReport.newBuilder().setId(request.getId()).setNodeId(self.value());
         if (request.hasListen()) {
@@ -55,7 +55,7 @@ public final class WayProber implements AutoCloseable {
         } else if (request.hasEnd()) {
             end(request, report);
         } else {
-            report.setProblem("its daemon is of an older version");
+            report.setProblem("its daemon is too old for this check");
         }
         return report.build();
     }
@@ -72,7 +72,7 @@ public final class WayProber implements AutoCloseable {
                     .execute(door::close);
             report.setUdpPort(door.udpPort()).setTcpPort(door.tcpPort());
         } catch (IOException failure) {
-            report.setProblem("it has no address between nodes: " + failure.getMessage());
+            report.setProblem("it cannot listen on its overlay address: " + failure.getMessage());
         }
     }
 
@@ -86,7 +86,7 @@ public final class WayProber implements AutoCloseable {
         }
     }
 
-    /** What may have to wait for an answer waits beside the others: a way with several faults must not take as long as all of them. */
+    /** Runs the checks concurrently, so that the timeouts of a path with several faults do not add up. */
     private CompletableFuture<NodeWayMessage> way(ProbeRequest request, ProbeTargetMessage target, Executor threads) {
         var daemon = CompletableFuture.supplyAsync(
                 () -> target.getDaemon().isEmpty() ? "" : knock(target.getDaemon()), threads);
@@ -113,7 +113,7 @@ public final class WayProber implements AutoCloseable {
         return way;
     }
 
-    /** Two nodes that have just come to share a network may be about to agree on their keys. */
+    /** Retries, because two nodes that just began sharing a network may still be exchanging keys. */
     private EncryptedWayMessage encrypted(Ipv4Address other) {
         long end = System.nanoTime() + ProbeLimits.HANDSHAKE.toNanos();
         var answers = encrypted.apply(other);
@@ -135,10 +135,10 @@ public final class WayProber implements AutoCloseable {
         return PeerAddress.parse(daemon)
                 .map(address -> switch (ProbeResult.on(address)) {
                     case OPENED -> "";
-                    case REFUSED -> daemon + " refuses the connection";
-                    case SILENCE -> daemon + " does not answer";
+                    case REFUSED -> daemon + " refused the connection";
+                    case SILENCE -> daemon + " does not respond";
                 })
-                .orElse("its address is not known");
+                .orElse("its address is unknown");
     }
 
     private synchronized void end(ProbeRequest request, ProbeReport.Builder report) {
@@ -151,12 +151,12 @@ public final class WayProber implements AutoCloseable {
         });
     }
 
-    /** With which everything begins that nodes send each other for this probe. */
+    /** Returns the token that starts all data that nodes exchange for this probe. */
     private static byte[] word(ProbeRequest request) {
         return request.getId().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** 0 while no interface has the address. */
+    /** Returns 0 if no interface has the address. */
     private static int mtu(InetAddress own) {
         try {
             var face = NetworkInterface.getByInetAddress(own);
@@ -171,7 +171,7 @@ public final class WayProber implements AutoCloseable {
             return InetAddress.getByAddress(
                     ByteBuffer.allocate(Integer.BYTES).putInt(bits).array());
         } catch (UnknownHostException impossible) {
-            throw new IllegalStateException("four bytes are an address", impossible);
+            throw new IllegalStateException("four bytes are always a valid IPv4 address", impossible);
         }
     }
 

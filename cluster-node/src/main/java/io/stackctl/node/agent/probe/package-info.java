@@ -1,6 +1,7 @@
 /**
- * A node's part in trying out the ways to other nodes, with real packets, and in looking at its own machine. The managers say who with whom and when; nothing
- * here acts by itself, and a node answers only those that a manager has named.
+ * The node's side of diagnostics: probes the network paths to other nodes with real packets and checks its own host.
+ * The managers decide which nodes probe each other and when, and a node responds only to the nodes that a manager has
+ * listed.
  */
 @NullMarked
 package io.stackctl.node.agent.probe;

@@ -2,9 +2,9 @@ package io.stackctl.node.agent.process;
 
 import java.time.Duration;
 
-/** The time since this machine was started: it goes on while no daemon runs or the machine sleeps, and nobody sets it. */
+/** A monotonic clock that counts from host boot, including time when the daemon is down or the host is suspended. */
 public interface BootClock {
-    /** Names this run of the machine: times of another one say nothing. */
+    /** The ID of the current boot. Times from different boots are not comparable. */
     String boot();
 
     Duration uptime();

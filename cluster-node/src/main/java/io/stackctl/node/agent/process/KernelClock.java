@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** What the kernel says of its own time. */
+/** Reads the boot ID and uptime from {@code /proc}. */
 public final class KernelClock implements BootClock {
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path UPTIME = Path.of("/proc/uptime");
@@ -16,7 +16,7 @@ public final class KernelClock implements BootClock {
         return read(BOOT);
     }
 
-    /** To a hundredth of a second, rounded down. */
+    /** Rounded down to a hundredth of a second. */
     @Override
     public Duration uptime() {
         var said = read(UPTIME);
@@ -28,7 +28,7 @@ public final class KernelClock implements BootClock {
         try {
             return Files.readString(file).strip();
         } catch (IOException failure) {
-            throw new UncheckedIOException("a daemon needs " + file, failure);
+            throw new UncheckedIOException("the daemon cannot read " + file, failure);
         }
     }
 }

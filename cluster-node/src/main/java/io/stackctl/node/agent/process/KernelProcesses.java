@@ -8,13 +8,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What the kernel says of processes. */
+/** Reads process information from {@code /proc}. */
 public final class KernelProcesses implements Processes {
     private static final Path PROCESSES = Path.of("/proc");
-    /** The namespace of a machine's first process, from which all others are seen; the number is the kernel's. */
+    /** The initial PID namespace, in which all processes are visible. The number is a kernel constant. */
     private static final String ALL = "pid:[4026531836]";
 
-    /** Counted behind the name, which may hold anything and ends with the last bracket. */
+    /**
+     * Field indexes count from after the process name, which may contain any character and ends at the last
+     * parenthesis.
+     */
     private static final int STATE = 0;
 
     private static final int START = 19;
@@ -22,7 +25,7 @@ public final class KernelProcesses implements Processes {
     @Override
     public Optional<Seen> of(ContainerState container) {
         try {
-            // Where the daemon numbers processes in its own way, that number is somebody else's.
+            // If the daemon runs in another PID namespace, this PID belongs to a different process.
             boolean its = container.pid() > 0
                     && Files.readString(folder(container.pid()).resolve("cgroup"))
                             .contains(container.container());
@@ -41,7 +44,7 @@ public final class KernelProcesses implements Processes {
         } catch (NoSuchFileException _) {
             return false;
         } catch (IOException ending) {
-            // It may be going this very moment: whoever asks does so again.
+            // The process may be exiting right now. The caller checks again.
             return true;
         }
     }
@@ -84,7 +87,7 @@ public final class KernelProcesses implements Processes {
                         .start();
             }
         } catch (IOException ended) {
-            // There is nobody to tell.
+            // The process has already exited.
         }
     }
 

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The TCP ports at which a network namespace takes connections.
+ * The TCP ports that are listening in a network namespace.
  *
- * @param outside on an address that others can reach
- * @param loopback on {@code 127.0.0.1} or {@code ::1}: for the container's own processes alone
+ * @param outside ports bound to an address that is reachable from outside
+ * @param loopback ports bound to {@code 127.0.0.1} or {@code ::1}, reachable only inside the container
  */
 public record OpenPorts(Set<Integer> outside, Set<Integer> loopback) {
     public static final OpenPorts NONE = new OpenPorts(Set.of(), Set.of());
 
-    /** The columns of proc_pid_net(5) that count, and what the kernel calls a listening socket. */
+    /** The relevant columns of proc_pid_net(5), and the state code of a listening socket. */
     private static final int LOCAL_ADDRESS = 1;
 
     private static final int STATE = 3;
@@ -31,13 +31,13 @@ public record OpenPorts(Set<Integer> outside, Set<Integer> loopback) {
         loopback = Set.copyOf(loopback);
     }
 
-    /** {@code process}: a folder of /proc; what is read is of that process's network. */
+    /** Reads the ports in a process's network namespace. {@code process} is its directory in /proc. */
     static OpenPorts of(Path process) throws IOException {
         var outside = new HashSet<Integer>();
         var loopback = new HashSet<Integer>();
         for (var table : List.of("net/tcp", "net/tcp6")) {
             var file = process.resolve(table);
-            // A kernel without IPv6 has no table of it.
+            // A kernel without IPv6 has no tcp6 table.
             for (var line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
                 var columns = line.strip().split(" +", STATE + 2);
                 if (columns[STATE].equals(LISTENS)) {
@@ -52,7 +52,7 @@ public record OpenPorts(Set<Integer> outside, Set<Integer> loopback) {
         return new OpenPorts(outside, loopback);
     }
 
-    /** The kernel writes an address as numbers of four bytes, each in the order of the machine. */
+    /** The kernel prints an address as 32-bit words in host byte order. */
     private static boolean isLoopback(String address) throws IOException {
         var written = ByteBuffer.wrap(HexFormat.of().parseHex(address)).order(ByteOrder.nativeOrder());
         var bytes = ByteBuffer.allocate(written.capacity());

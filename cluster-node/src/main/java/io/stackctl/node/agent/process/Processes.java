@@ -3,23 +3,26 @@ package io.stackctl.node.agent.process;
 import io.stackctl.node.docker.ContainerState;
 import java.util.Optional;
 
-/** The processes of this machine, which are there whether or not the engine answers. */
+/** Inspects the host's processes, which works even while the engine is unreachable. */
 public interface Processes {
-    /** The main process of a container that runs; empty when it cannot be told from here, as in another namespace. */
+    /**
+     * Returns the main process of a running container; empty if it is not visible, for example from another PID
+     * namespace.
+     */
     Optional<Seen> of(ContainerState container);
 
-    /** Whether that very process is still there. */
+    /** Returns whether this exact process is still alive. */
     boolean lives(Seen process);
 
-    /** Whether a container, by the engine's id, has no process; false as well when that cannot be told from here. */
+    /** Returns whether the container with this ID has no process; false if that cannot be determined. */
     boolean none(String container);
 
-    /** Where a container that runs takes connections; empty when that cannot be told from here. */
+    /** Returns the listening ports of a running container; empty if they cannot be determined. */
     Optional<OpenPorts> openPorts(ContainerState container);
 
-    /** Tells a process that its terminal is gone; nothing happens when it is not the container's, by the engine's id. */
+    /** Sends SIGHUP to a process, but only if it belongs to the container with this ID. */
     void hangUp(String container, long pid);
 
-    /** A process; {@code start} tells it from a later one with its number. */
+    /** A process. {@code start} distinguishes it from a later process with the same PID. */
     record Seen(long pid, String start) {}
 }

@@ -1,4 +1,4 @@
-/** Processes and ports of containers, as the kernel shows them, and clocks that no one sets. */
+/** The kernel's view of container processes and ports, and a monotonic clock. */
 @NullMarked
 package io.stackctl.node.agent.process;
 

@@ -22,21 +22,21 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The container that a task's assignment amounts to on this node. */
+/** Translates a task assignment into the definition of its container on this node. */
 public final class ContainerOrders {
-    /** Networks that every engine has, which a service may name instead of one of the cluster's. */
+    /** The engine's predefined networks, which a service may use instead of a cluster network. */
     private static final Predicate<String> PREDEFINED = List.of("host", "none", "bridge")::contains;
 
     /**
-     * Options that a service alone can set. Taken from the machine, they would have the name of a service looked for in other domains
-     * first or only, or given up while the daemon restarts.
+     * Resolver options that only a service can set. Inherited from the host, they would make the resolver try search
+     * domains before or instead of the service name, or give up while the daemon restarts.
      */
     private static final Predicate<String> NOT_INHERITED =
             Pattern.compile("(ndots|attempts):.*|no[-_]tld[-_]query").asMatchPredicate();
 
     private ContainerOrders() {}
 
-    /** {@code networks}: those of the task's addresses, in their order. */
+    /** {@code networks} lists the networks of the task's addresses, in the same order. */
     public static ContainerOrder of(
             TaskAssignment task,
             Owner owner,
@@ -58,7 +58,7 @@ public final class ContainerOrders {
                 networking(task, networks));
     }
 
-    /** The spec's own, and what the scheduler set aside for the task. */
+    /** Returns the spec's variables plus the generic resources that the scheduler reserved. */
     private static List<String> environment(TaskAssignment task, TaskTemplate template) throws RuntimeFailure {
         var environment = new ArrayList<String>();
         for (var variable : task.spec().container().command().environment()) {
@@ -154,8 +154,8 @@ public final class ContainerOrders {
     }
 
     /**
-     * What a container's resolver reads: our name server, on the bridge of its first network. Absent for one that is on
-     * no network of ours, which keeps the engine's.
+     * Returns the container's resolv.conf, which points to the node's DNS server on the bridge of its first network.
+     * Empty for a container on no cluster network, which keeps the engine's file.
      */
     public static Optional<String> resolvConf(
             TaskAssignment task, List<NetworkAssignment> networks, ResolverDefaults defaults) {
@@ -166,21 +166,21 @@ public final class ContainerOrders {
         var text = new StringBuilder("nameserver ")
                 .append(networks.getFirst().gateway())
                 .append('\n');
-        // Nobody would answer for other domains.
+        // Queries for external domains would get no response.
         boolean closed = naming.servers().isEmpty()
                 && networks.stream().allMatch(network -> network.spec().internal());
         var inherited = new ResolverDefaults(
                 closed ? List.of() : defaults.search(),
                 defaults.options().stream().filter(NOT_INHERITED.negate()).toList());
         var chosen = new ResolverDefaults(naming.search(), naming.options()).or(inherited);
-        // A dot is how one says "none".
+        // A single dot means no search domains.
         var search =
                 chosen.search().stream().filter(domain -> !domain.equals(".")).toList();
         if (!search.isEmpty()) {
             text.append("search ").append(String.join(" ", search)).append('\n');
         }
         var options = new ArrayList<>(chosen.options());
-        // Who asks while the daemon restarts is to ask again until it is back: as often as resolvers can be told.
+        // Use the resolver's maximum number of attempts, so that queries survive a daemon restart.
         for (var usual : List.of("attempts:5", "ndots:0")) {
             var name = usual.substring(0, usual.indexOf(':') + 1);
             if (options.stream().noneMatch(option -> option.startsWith(name))) {

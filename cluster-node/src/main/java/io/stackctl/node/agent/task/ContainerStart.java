@@ -31,7 +31,7 @@ final class ContainerStart {
     Optional<String> obstacle(TaskAssignment task) {
         return tools.leases().allow(task)
                 ? tools.staleTasks().obstacle()
-                : Optional.of("waits for a manager to confirm the lease of this node");
+                : Optional.of("waiting for a manager to confirm this node's lease");
     }
 
     void run(TaskAssignment task, ContainerState container) throws RuntimeFailure, InterruptedException {
@@ -59,7 +59,7 @@ final class ContainerStart {
         }
         neverRan = true;
         tools.networks().doubt();
-        // The container refers to the removed network by id, so a recreated network does not help it.
+        // The container refers to the removed network by ID, so it cannot use a recreated network.
         tools.runtime().remove(container.container());
         return new RuntimeFailure(Kind.BROKEN, message);
     }

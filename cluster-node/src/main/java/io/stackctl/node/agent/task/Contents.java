@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Secrets and configs of the tasks of this node, in memory alone, never on a disk. */
+/** Holds the secrets and configs of this node's tasks. They are kept in memory and never written to disk. */
 public final class Contents {
     private volatile SortedMap<ContentKey, Bytes> known = Immutable.emptyMap();
 
@@ -18,7 +18,7 @@ public final class Contents {
         return Optional.ofNullable(known.get(key));
     }
 
-    /** Takes in what is new, then forgets what no task of the picture names. One caller at a time. */
+    /** Adds the new contents and drops those that no task references. Must not be called concurrently. */
     public void follow(NodePicture picture, Map<ContentKey, Bytes> arrived) {
         var all = new TreeMap<>(known);
         all.putAll(arrived);

@@ -12,31 +12,32 @@ import java.time.Instant;
 import java.util.Optional;
 
 /*
- * An engine that restarts or is upgraded is back within seconds, and with live-restore its containers never noticed. So
- * nothing is done about its silence as long as a container's process lives. One whose process has ended serves nobody from
- * then on; how it ended, the engine can say if it comes back soon. After the grace the task is lost, as those of a lost node
- * are, and runs elsewhere. What may run is never called lost: that would have two tasks on one volume.
+ * A restarting or upgraded engine is back within seconds, and with live-restore its containers are unaffected. An
+ * outage is therefore ignored while the container's process is alive. Once the process has exited, the task stops
+ * serving; the engine can still supply the exit status if it returns soon. After the grace period the task is marked as
+ * lost, like a task on a lost node, and is rescheduled. A task that may still be running is never marked as lost,
+ * because two tasks could then share one volume.
  */
-/** What a task is while the engine does not answer. Of one task's runner; not for several threads. */
+/** Determines a task's status while the engine is unreachable. Used by one runner; not thread-safe. */
 final class EngineOutage {
     private final Processes processes;
     private final BootClock clock;
     private Optional<Processes.Seen> process = Optional.empty();
     private Optional<Duration> silentSince = Optional.empty();
-    /** Somebody may have started the container, and the engine has not said since what became of it. */
+    /** The container may have been started, and the engine has not reported its state since. */
     private boolean mayHaveStarted;
 
-    /** It runs, and its process was not found: that none is found later proves nothing. */
+    /** The container runs but its process was not found, so not finding it later proves nothing. */
     private boolean untraceable;
 
-    /** {@code fresh}: the task was never on this node before. */
+    /** {@code fresh} means that the task has never been on this node. */
     EngineOutage(Processes processes, BootClock clock, boolean fresh) {
         this.mayHaveStarted = !fresh;
         this.processes = processes;
         this.clock = clock;
     }
 
-    /** The engine says that of the task's container, or that there is none. */
+    /** Records the container state that the engine reported; empty if there is no container. */
     void told(Optional<ContainerState> container) {
         var running = container.filter(state -> state.condition() == Condition.RUNNING);
         mayHaveStarted = running.isPresent();
@@ -44,18 +45,18 @@ final class EngineOutage {
         untraceable = running.isPresent() && process.isEmpty();
     }
 
-    /** The engine is asked to start the container. */
+    /** Records that the engine is being asked to start the container. */
     void starts() {
         mayHaveStarted = true;
         process = Optional.empty();
     }
 
-    /** The engine does what it is asked. */
+    /** Records that the engine is responding. */
     void answered() {
         silentSince = Optional.empty();
     }
 
-    /** What managers should know of the task now that the engine does not answer; {@code ending}: it is to stop. */
+    /** Returns the status to report while the engine is unreachable. {@code ending} means that the task should stop. */
     Status judged(Status status, boolean ending, Instant now) {
         var since = silentSince.orElseGet(clock::uptime);
         silentSince = Optional.of(since);
@@ -71,7 +72,7 @@ final class EngineOutage {
         return status.phase() == Phase.RUNNING ? status.halt() : status;
     }
 
-    /** Whether the task certainly has no process. */
+    /** Returns true only if the task is known to have no process. */
     private boolean idle(Status status) {
         if (untraceable) {
             return false;

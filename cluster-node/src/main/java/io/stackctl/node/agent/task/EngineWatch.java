@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hears what happens to our containers. Each time the stream of events is opened anew, everything is looked at once: so
- * what happened while it was down is found as well.
+ * Watches the engine's event stream. Each time the stream is reopened, all tasks are checked, which catches events
+ * missed while it was down.
  */
 public final class EngineWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EngineWatch.class);
 
     private final NodeTools tools;
     private final Listener listener;
-    /** Of containers: what begins and ends their time on a network. */
+    /** The container events that start or end its membership in a network. */
     private static final Set<String> ENDS = Set.of("start", "die");
 
     private final Thread thread;
@@ -33,10 +33,10 @@ public final class EngineWatch implements AutoCloseable {
     public interface Listener {
         void taskChanged(String task);
 
-        /** The container with this id, which may or may not be a task's, left a network. */
+        /** The container with this ID, which may or may not belong to a task, left a network. */
         void disconnected(String container);
 
-        /** The container with this id, which may or may not be a task's, was told to terminate. */
+        /** The container with this ID, which may or may not belong to a task, was told to terminate. */
         void terminating(String container);
 
         /** An image name may now refer to another image. */
@@ -49,7 +49,7 @@ public final class EngineWatch implements AutoCloseable {
         void anythingChanged();
     }
 
-    /** Not started yet. */
+    /** Creates a watch without starting it. */
     public EngineWatch(NodeTools tools, Listener listener) {
         this.tools = tools;
         this.listener = listener;
@@ -64,7 +64,7 @@ public final class EngineWatch implements AutoCloseable {
         onChange = callback;
     }
 
-    /** Whether the engine tells what happens. */
+    /** Whether the event stream is connected. */
     public boolean connected() {
         return connected;
     }
@@ -88,9 +88,9 @@ public final class EngineWatch implements AutoCloseable {
                     listen(events);
                 } catch (RuntimeFailure failure) {
                     if (connected && !Thread.currentThread().isInterrupted()) {
-                        LOG.warn("{}; containers run on, tasks wait", failure.text());
+                        LOG.warn("{}; containers keep running, and task changes wait for the engine", failure.text());
                     }
-                    // Tasks that run ask for nothing by themselves, and have to learn that nobody would answer.
+                    // Runners of running tasks do not poll the engine, so they must be woken to notice the outage.
                     listener.anythingChanged();
                 }
                 reconnecting = true;
@@ -101,7 +101,7 @@ public final class EngineWatch implements AutoCloseable {
                 TimeUnit.NANOSECONDS.sleep(pauses.next().toNanos());
             }
         } catch (InterruptedException _) {
-            // The daemon stops.
+            // The daemon is stopping.
         }
     }
 

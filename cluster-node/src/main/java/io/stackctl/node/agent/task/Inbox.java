@@ -7,21 +7,22 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a runner is to do, and a flag that there is something to look at. Only the latest orders count, and any number of
- * signals is one: nothing can pile up.
+ * Holds a runner's latest orders and a wake-up flag. New orders replace old ones and signals coalesce, so nothing
+ * queues up.
  */
 public final class Inbox {
     private Orders orders;
     private boolean signalled;
 
     /**
-     * The orders of one task.
+     * The orders for one task.
      *
-     * @param confirmed a manager has spoken since the daemon started; until then nothing new is made or started
-     * @param gone managers have forgotten the task: it is to vanish
+     * @param confirmed whether a manager has sent a state since the daemon started; until then nothing is created or
+     *     started
+     * @param gone whether the managers have deleted the task, so that it must be removed
      */
     public record Orders(TaskAssignment assignment, boolean confirmed, boolean gone) {
-        /** A manager has said that the task is to end. */
+        /** Whether a manager has ordered the task to stop. */
         public boolean ends() {
             return confirmed && (gone || assignment.desired().compareTo(Desired.SHUTDOWN) >= 0);
         }
@@ -32,7 +33,7 @@ public final class Inbox {
         this.signalled = true;
     }
 
-    /** Orders that say the same again wake nobody. */
+    /** Unchanged orders do not wake the runner. */
     synchronized void put(Orders latest) {
         if (!latest.equals(orders)) {
             orders = latest;
@@ -49,7 +50,7 @@ public final class Inbox {
         return orders;
     }
 
-    /** Waits for a signal, at most for the time given. */
+    /** Waits for a signal or the timeout, and returns the latest orders. */
     synchronized Orders await(Optional<Duration> atMost) throws InterruptedException {
         long end = System.nanoTime() + atMost.orElse(Duration.ZERO).toNanos();
         while (!signalled) {

@@ -13,19 +13,20 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /*
- * A program needs a while from its start until it takes connections. A health check covers that; without one a task would be
- * in service from its first moment on, and whoever has its address refused. What its service publishes tells where it will
- * listen, so the kernel can be asked. An image's EXPOSE does not tell: workers share the images of servers.
+ * A program needs time after starting before it accepts connections. A health check covers that gap. Without one, the
+ * task would get traffic immediately and refuse connections. The service's published ports show where it will listen,
+ * so the kernel can be checked. The image's EXPOSE is not used, because background workers often share a server's
+ * image.
  */
-/** Whether a task without a health check takes connections yet. Of one task's runner; not for several threads. */
+/** Checks whether a task without a health check accepts connections yet. Used by one runner; not thread-safe. */
 final class Listening {
-    /** It is asked again after this part of the time waited so far: often at first, ever less later. */
+    /** The poll interval is the time waited so far divided by this value, so polling slows down over time. */
     private static final int PART = 16;
 
     private final NodeTools tools;
     private final BootClock clock;
     private Optional<Duration> since = Optional.empty();
-    /** The load balancers have sent connections to the task: from then on they tell where it has to listen. */
+    /** Whether the task has been a load balancer backend. From then on, the load balancers' target ports apply. */
     private boolean served;
 
     Listening(NodeTools tools) {
@@ -34,17 +35,17 @@ final class Listening {
     }
 
     /**
-     * What the kernel says of a container that runs.
+     * The result of checking a running container's ports.
      *
-     * @param ready it is to be in service: it listens, or there is nothing to wait for, or it was waited for long enough
-     * @param complaint what is wrong with a task that does not listen, for the user; empty at first, for most do within a
-     *     moment
-     * @param again when to look again
+     * @param ready whether the task should get traffic: it listens, has no port to wait for, or the wait has timed out
+     * @param complaint the message for the user if the task does not listen; empty at first, because most tasks start
+     *     listening quickly
+     * @param again the delay until the next check
      */
     record Answer(boolean ready, Optional<String> complaint, Optional<Duration> again) {
         private static final Answer READY = new Answer(true, Optional.empty(), Optional.empty());
 
-        /** Or there is nothing that it should listen for. */
+        /** Also true if the task has no port to listen on. */
         boolean listens() {
             return again.isEmpty();
         }
@@ -52,7 +53,7 @@ final class Listening {
 
     Answer ask(TaskAssignment task, ContainerState container) {
         var ports = ports(task);
-        // What could be seen, and cannot be any more, has ended: the engine will say so.
+        // If the ports were visible before and are not now, the process has exited. The engine will report that.
         var open = ports.isEmpty()
                 ? Optional.<OpenPorts>empty()
                 : tools.processes().openPorts(container).or(() -> since.map(_ -> OpenPorts.NONE));
@@ -71,8 +72,8 @@ final class Listening {
     }
 
     /**
-     * Where the program has to listen: at one of these, and at none if there is none. A service's ports may change while its
-     * tasks live on, which still have the spec that they were made with.
+     * Returns the ports of which the program must listen on at least one; empty if none is required. A service's ports
+     * can change while its tasks keep running with their original spec.
      */
     private Set<Integer> ports(TaskAssignment task) {
         var ports = new TreeSet<Integer>();
@@ -91,12 +92,12 @@ final class Listening {
         return ports;
     }
 
-    /** A runtime of the user's choice may have a kernel of its own, whose sockets cannot be seen from here. */
+    /** A custom runtime may have its own kernel, whose sockets are not visible to the host. */
     private static boolean isSandboxed(TaskAssignment task) {
         return task.spec().container().access().runtime().isPresent();
     }
 
-    /** Shorter for a task that has little time to get into service: it is not to fail for this alone. */
+    /** Capped at half the progress deadline, so that this wait alone does not fail the task. */
     private static Duration patience(TaskAssignment task) {
         var half = task.spec().pace().progressDeadline().dividedBy(2);
         return half.compareTo(AgentLimits.LISTEN_PATIENCE) < 0 ? half : AgentLimits.LISTEN_PATIENCE;
@@ -112,9 +113,7 @@ final class Listening {
 
     private static String complaint(Set<Integer> ports, OpenPorts open) {
         var inside = ports.stream().filter(open.loopback()::contains).findFirst();
-        return inside.map(port -> "its program listens on port " + port
-                        + " for its own container alone: let it listen on 0.0.0.0 instead of 127.0.0.1")
-                .orElseGet(() -> "nothing in its container listens on port "
-                        + ports.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
+        return inside.map(port -> "the container listens on port " + port + " only on the loopback interface; configure it to listen on 0.0.0.0 instead of 127.0.0.1")
+                .orElseGet(() -> "nothing in the container is listening on port " + ports.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
     }
 }

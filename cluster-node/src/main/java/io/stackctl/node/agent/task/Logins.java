@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** With what the services of this node's tasks log in to registries, in memory alone, never on a disk. */
+/** Holds the registry credentials for this node's tasks. They are kept in memory and never written to disk. */
 public final class Logins {
     private volatile SortedMap<Key, RegistryLogin> known = Immutable.emptyMap();
 
-    /** Whose login it is, and to which registry. */
+    /** The service and registry that the credentials belong to. */
     public record Key(ServiceId service, String registry) implements Comparable<Key> {
         private static final Comparator<Key> ORDER =
                 Comparator.comparing(Key::service).thenComparing(Key::registry);

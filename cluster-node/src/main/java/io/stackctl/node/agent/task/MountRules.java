@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What Docker demands of mounts, in its words. */
+/** Validates mounts with Docker's rules and error messages. */
 final class MountRules {
     private MountRules() {}
 
-    /** Why a container with these mounts cannot be made. */
+    /** Returns the reason why a container with these mounts cannot be created, if any. */
     static Optional<String> complaint(List<MountSpec> mounts) {
         return mounts.stream()
                 .map(MountRules::complaint)
@@ -36,7 +36,7 @@ final class MountRules {
         };
     }
 
-    /** Why a container with these mounts cannot be started now: a path that it binds is not there. */
+    /** Returns an error if a bind mount source does not exist, which prevents the container from starting. */
     static Optional<String> missing(List<MountSpec> mounts, Predicate<Path> onDisk) {
         for (var mount : mounts) {
             if (mount instanceof MountSpec.Bind bind && !bind.createSource() && !onDisk.test(Path.of(bind.source()))) {

@@ -7,12 +7,12 @@ import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.view.TaskAssignment;
 
 /**
- * Notices when the name of a task's image leads to another image on the node than the task runs: it was built anew, tagged or
- * loaded. A digest would have said so in the spec; where there is none, only the node can know.
+ * Detects when a task's image name refers to a different local image than the task runs, after a build, tag or load. If
+ * the spec pins no digest, only the node can detect this.
  */
 public final class MovedName {
     private final NodeTools tools;
-    /** When it was looked at, in {@link Images#names}. */
+    /** The value of {@link Images#names} at the last check. */
     private long looked = -1;
 
     MovedName(NodeTools tools) {
@@ -23,7 +23,7 @@ public final class MovedName {
         return !task.spec().container().image().contains("@");
     }
 
-    /** Asks the engine when names have changed since the last time, and has the task say what it finds. */
+    /** Queries the engine if image names have changed since the last check, and updates the task's warning. */
     void look(TaskAssignment task, ContainerState container, TaskStatusTracker account) {
         long names = tools.images().names();
         if (looked == names || !mayMove(task) || account.phase() != Phase.RUNNING) {
@@ -35,14 +35,19 @@ public final class MovedName {
                     .image(name)
                     .filter(now -> !container.image().isEmpty() && !now.id().equals(container.image()))
                     .isPresent();
+            var update = "stackctl service update --force " + task.spec().name();
+            // A status saved by an earlier version may still carry the warning in its old wording.
             account.warns(
-                    "it runs an older image than the one that is named " + name
-                            + " on its node now; stackctl service update --force "
-                            + task.spec().name() + " replaces it",
+                    "it runs an older image than the one that is named " + name + " on its node now; " + update
+                            + " replaces it",
+                    false);
+            account.warns(
+                    "a task runs an older image than the one now tagged " + name + " on its node; to replace it, run "
+                            + update,
                     moved);
             looked = names;
         } catch (RuntimeFailure _) {
-            // The runner hears of the engine's failures by itself, and comes back.
+            // The runner detects engine failures itself and retries.
         }
     }
 }

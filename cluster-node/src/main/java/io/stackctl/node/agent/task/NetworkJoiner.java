@@ -3,11 +3,11 @@ package io.stackctl.node.agent.task;
 import io.stackctl.view.NetworkAssignment;
 import java.io.IOException;
 
-/** Joins this node's bridge of a network to those of other nodes. */
+/** Connects this node's bridge for a network to the bridges on other nodes. */
 public interface NetworkJoiner {
-    /** A node whose containers reach only each other. */
+    /** For a node without an overlay data path. */
     NetworkJoiner NONE = _ -> {};
 
-    /** The engine has the network's bridge; it may be a new one. */
+    /** Called once the engine has the network's bridge, which may have been recreated. */
     void join(NetworkAssignment network) throws IOException;
 }

@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The engine's networks for the tasks of this node: there before the first container, gone after the last. */
+/** Creates the engine networks for this node's tasks before their first container, and removes them after the last. */
 public final class Networks {
     private final ContainerRuntime runtime;
     private final NetworkJoiner joiner;
     private volatile SortedMap<NetworkId, NetworkAssignment> wanted = Immutable.emptyMap();
-    /** Those that were seen to be there. Guarded by this: making and removing must not cross. */
+    /** The networks known to exist. Guarded by {@code this}, so that creation and removal do not overlap. */
     private final SortedMap<NetworkId, NetworkAssignment> made = new TreeMap<>();
 
     /** The engine reported the removal of a wanted network, so {@link #made} must be compared with its list. */
@@ -35,17 +35,17 @@ public final class Networks {
         wanted = networks;
     }
 
-    /** Whether these, and no others, are wanted already. */
+    /** Returns whether exactly these networks are already wanted. */
     public boolean wants(SortedMap<NetworkId, NetworkAssignment> networks) {
         return wanted.equals(networks);
     }
 
-    /** The network, when managers have told of it. */
+    /** Returns the network, if it is in the desired node state. */
     Optional<NetworkAssignment> find(NetworkId id) {
         return Optional.ofNullable(wanted.get(id));
     }
 
-    /** Makes a network that is wanted, unless it is known to be there. */
+    /** Creates a wanted network unless it is known to exist. */
     synchronized void ensure(NetworkAssignment network) throws RuntimeFailure {
         forgetRemoved();
         if (!network.equals(made.get(network.id()))) {
@@ -55,8 +55,7 @@ public final class Networks {
             } catch (IOException failure) {
                 throw new RuntimeFailure(
                         RuntimeFailure.Kind.BROKEN,
-                        "network " + network.spec().name() + " cannot be joined to other nodes: "
-                                + failure.getMessage());
+                        "cannot connect network " + network.spec().name() + " to other nodes: " + failure.getMessage());
             }
             made.put(network.id(), network);
         }
@@ -86,7 +85,7 @@ public final class Networks {
         }
     }
 
-    /** Makes all that are wanted. One that cannot be had keeps no other from being made. */
+    /** Creates all wanted networks. A failure does not prevent creating the remaining networks. */
     public void ensureAll() throws RuntimeFailure {
         ensure(wanted.values());
     }
@@ -108,17 +107,19 @@ public final class Networks {
         }
     }
 
-    /** The engine was away: somebody may have removed what was there. */
+    /**
+     * Forgets which networks exist, because they may have been removed, for example while the engine was unreachable.
+     */
     synchronized void doubt() {
         made.clear();
     }
 
     /**
-     * Removes those of ours that no task here is on; one that a container still uses stays until the next call. One that others may join is
-     * made as they need it when its last container from before that is gone.
+     * Removes this node's networks that no task needs. A network still in use stays until the next call. A network that
+     * became attachable is recreated with the required settings once its last old container is gone.
      */
     void sweep() throws RuntimeFailure {
-        // A busy engine takes long for the list, and neither tasks nor names and ports are to wait for it.
+        // List outside the lock: a busy engine is slow, and must not delay tasks or DNS and load balancer updates.
         sweep(runtime.networks());
     }
 
@@ -133,10 +134,10 @@ public final class Networks {
             if (failure.unreachable()) {
                 throw failure;
             }
-            // Whoever follows the managers tells of it; what is nobody's goes all the same.
+            // The follower reports this failure. Unused networks are still removed.
         }
         var there = new TreeSet<>(listed);
-        // With those that were made since the list.
+        // Include networks created since the list was read.
         made.keySet().forEach(id -> there.add(id.value()));
         for (var name : there) {
             var id = new NetworkId(name);

@@ -16,10 +16,10 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 /**
- * What all runners of a node share.
+ * The dependencies shared by all task runners of a node.
  *
- * @param starts one permit for each container that may be made or started at one time
- * @param onDisk whether a path of the node is there
+ * @param starts limits how many containers are created or started concurrently
+ * @param onDisk tests whether a path exists on the host
  */
 public record NodeTools(
         Owner owner,
@@ -39,7 +39,7 @@ public record NodeTools(
         Retry retry,
         Semaphore starts,
         Predicate<Path> onDisk) {
-    /** How calls to the engine are tried again. */
+    /** The retry policy for engine calls. */
     public record Retry(int tries, Duration first, Duration longest) {
         public static final Retry USUAL =
                 new Retry(AgentLimits.ENGINE_TRIES, Limits.ENGINE_RETRY_FIRST, Limits.ENGINE_RETRY_LONGEST);

@@ -9,20 +9,24 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /*
- * Managers want a task to end once every node has taken it out of its names and ports; for a node that is away they do not wait. Such a node
- * goes on as it was last told. When it is back, the first that it hears may be that a task is to end to which it still leads connections.
+ * Managers stop a task once every node has removed it from DNS and load balancing, but they do not wait for a
+ * disconnected node, which keeps its last state. After reconnecting, that node may be told to stop a task to which it
+ * still routes connections.
  */
-/** What the names and published ports of this node lead to, and so which of its tasks cannot be stopped yet. */
+/** Tracks which tasks this node's DNS and published ports still route to, and which therefore cannot be stopped yet. */
 public final class OwnTraffic {
     private Optional<NodePicture> followed = Optional.empty();
 
-    /** Names and ports follow that picture from now on, or did when an earlier life of the daemon ended. */
+    /**
+     * Records the state that is applied to DNS and load balancing, or that was applied when the previous daemon
+     * stopped.
+     */
     public synchronized void follow(NodePicture picture) {
         followed = Optional.of(picture);
         notifyAll();
     }
 
-    /** Returns when no new connection comes to the task by this node, or after a while. */
+    /** Blocks until this node routes no new connections to the task, or a timeout passes. */
     synchronized void awaitNone(TaskAssignment task) throws InterruptedException {
         long end = System.nanoTime() + AgentLimits.OWN_TRAFFIC.toNanos();
         for (long left = end - System.nanoTime(); left > 0 && reaches(task); left = end - System.nanoTime()) {

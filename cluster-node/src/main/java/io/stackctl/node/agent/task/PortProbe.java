@@ -3,11 +3,11 @@ package io.stackctl.node.agent.task;
 import io.stackctl.view.Frontend;
 import java.util.Optional;
 
-/** Knows which published ports this node can serve. */
+/** Checks whether this node can serve a published port. */
 public interface PortProbe {
-    /** A node on which every port is free. */
+    /** Treats every port as free. */
     PortProbe ALL_FREE = _ -> Optional.empty();
 
-    /** Why the port cannot be served here now, as one line for the user; empty when it is served or free. */
+    /** Returns one line for the user that explains why the port is unavailable; empty if it is served or free. */
     Optional<String> obstacle(Frontend frontend);
 }

@@ -18,29 +18,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The way of one task from nothing to a container that only needs to be started. Each step may be taken again. */
+/** Prepares a task's networks, image and files, and creates its container. Every step is idempotent. */
 final class Preparation {
     private final NodeTools tools;
     private final Runnable signal;
     private Optional<Images.Pull> pull = Optional.empty();
     private boolean pulled;
 
-    /** {@code signal}: called when a wait is over. */
+    /** {@code signal} is called when a wait ends. */
     Preparation(NodeTools tools, Runnable signal) {
         this.tools = tools;
         this.signal = signal;
     }
 
-    /** How far it is. */
+    /** The result of a step. */
     sealed interface Progress {
         record Made(Created created) implements Progress {}
 
-        /** Nothing to do before a signal or a new picture. */
+        /** Nothing can be done until a signal or a new desired node state arrives. */
         record Waits(String message) implements Progress {}
     }
 
     Progress step(TaskAssignment task) throws RuntimeFailure, InterruptedException {
-        // Before anything that takes long: a task nobody can reach is no better for its image.
+        // Check this before slow steps: there is no point in pulling the image for an unreachable task.
         var obstacle = tools.publications().obstacle(task.key().service());
         if (obstacle.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, obstacle.get());
@@ -107,7 +107,7 @@ final class Preparation {
             return pulled || policy != PullPolicy.MISSING || !renews(service, image);
         }
         if (policy == PullPolicy.NEVER) {
-            throw new RuntimeFailure(Kind.REFUSED, "image " + image + " is not on this node, and is never pulled");
+            throw new RuntimeFailure(Kind.REFUSED, "image " + image + " is not on this node, and the pull policy is never");
         }
         var started = tools.images().pull(image, tools.logins().find(service, image));
         pull = Optional.of(started);
@@ -115,7 +115,10 @@ final class Preparation {
         return false;
     }
 
-    /** Whether to wait for the registry's word on an image that the node has, and that no digest was found for. */
+    /**
+     * Returns whether to wait while the registry is checked for a newer version of a local image that has no pinned
+     * digest.
+     */
     private boolean renews(ServiceId service, String image) {
         pulled = true;
         pull = tools.images().renew(image, tools.logins().find(service, image));

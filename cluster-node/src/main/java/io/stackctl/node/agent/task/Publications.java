@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What services publish, and whether this node can serve it. */
+/** Tracks the services' published ports and whether this node can serve them. */
 public final class Publications {
     private final PortProbe probe;
     private volatile Map<ServiceId, List<Frontend>> wanted = Map.of();
@@ -27,7 +27,7 @@ public final class Publications {
         wanted = picture.frontends().stream().collect(Collectors.groupingBy(Frontend::service));
     }
 
-    /** Why a task of the service would wait here for connections that cannot come; empty when they can. */
+    /** Returns why this node cannot serve one of the service's published ports; empty if it can serve all. */
     Optional<String> obstacle(ServiceId service) {
         return wanted.getOrDefault(service, List.of()).stream()
                 .filter(heldByOwnTask.negate())
@@ -35,7 +35,9 @@ public final class Publications {
                 .findFirst();
     }
 
-    /** The TCP ports of the task's container that connections are sent to; none before managers let it serve. */
+    /**
+     * Returns the container's TCP ports that connections are routed to; empty until the managers let the task serve.
+     */
     Set<Integer> targets(TaskKey task) {
         return wanted.getOrDefault(task.service(), List.of()).stream()
                 .filter(frontend -> frontend.protocol() == PortSpec.Protocol.TCP)

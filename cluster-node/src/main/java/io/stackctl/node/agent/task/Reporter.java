@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The latest status of each task of the node, and which of them managers have not accepted yet. Its size is the number
- * of tasks, however often they change. One batch is under way at a time; what changes meanwhile goes with the next.
+ * Holds the latest status of each task and tracks which statuses the managers have not accepted yet. Memory use depends
+ * on the number of tasks, not on how often they change. One batch is in flight at a time; later changes go into the
+ * next batch.
  */
 public final class Reporter {
     private final SortedMap<TaskKey, Status> latest = new TreeMap<>();
@@ -22,19 +23,19 @@ public final class Reporter {
     private long sequence;
     private Runnable listener = () -> {};
 
-    /** Statuses to send together; the sequence names them when they are accepted. */
+    /** Statuses sent together. The manager acknowledges them by sequence number. */
     public record Batch(long sequence, SortedMap<TaskKey, Status> reports) {
         public Batch {
             reports = Collections.unmodifiableSortedMap(reports);
         }
     }
 
-    /** Calls back, on the thread of the reporting task, when there is something new to send. */
+    /** Sets the callback to run, on the reporting task's thread, when there is something new to send. */
     public synchronized void onNews(Runnable callback) {
         listener = callback;
     }
 
-    /** A task's status is now this. */
+    /** Records a task's current status. */
     void report(TaskKey task, Status status) {
         Runnable call;
         synchronized (this) {
@@ -47,13 +48,13 @@ public final class Reporter {
         call.run();
     }
 
-    /** Managers have forgotten the task. */
+    /** Drops a task that the managers have deleted. */
     public synchronized void forget(TaskKey task) {
         latest.remove(task);
         unsent.remove(task);
     }
 
-    /** The next batch to send; empty while one is under way or nothing is new. */
+    /** Returns the next batch; empty if a batch is in flight or nothing has changed. */
     public synchronized Optional<Batch> next() {
         if (underWay.isPresent() || unsent.isEmpty()) {
             return Optional.empty();
@@ -70,14 +71,14 @@ public final class Reporter {
         return underWay;
     }
 
-    /** Managers have taken the batch in. An answer to an older one is ignored. */
+    /** Records that the managers accepted a batch. An acknowledgment of an older batch is ignored. */
     public synchronized void accepted(long accepted) {
         if (underWay.isPresent() && underWay.get().sequence() == accepted) {
             underWay = Optional.empty();
         }
     }
 
-    /** No answer came: what the batch told is told again, as it is by now. */
+    /** Marks the tasks of an unacknowledged batch to be sent again with their current statuses. */
     public synchronized void unanswered(long lost) {
         if (underWay.isPresent() && underWay.get().sequence() == lost) {
             var again = new TreeSet<>(underWay.get().reports().keySet());
@@ -87,13 +88,13 @@ public final class Reporter {
         }
     }
 
-    /** A new session: its manager is told everything again. */
+    /** Marks all statuses to be sent again, for example in a new session. */
     public synchronized void startOver() {
         underWay = Optional.empty();
         unsent.addAll(latest.keySet());
     }
 
-    /** Every status as it is now. */
+    /** Returns a copy of all current statuses. */
     public synchronized Map<TaskKey, Status> statuses() {
         return new TreeMap<>(latest);
     }

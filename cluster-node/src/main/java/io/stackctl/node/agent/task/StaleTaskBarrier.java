@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * While a node is away, managers may have removed a stack and deployed it anew: then the first that the node hears is that
- * it shall run a task beside one that it still runs, maybe on the same volume. Managers cannot put the two in order, for
- * they do not wait for a lost node. What a node is told while it is there is theirs to order, and never waits here.
+ * While a node is disconnected, a stack may be removed and redeployed. On reconnecting, the node is then told to start
+ * a task while the old task still runs, possibly on the same volume. The managers cannot order the two, because they do
+ * not wait for a lost node. They do order the changes that a connected node receives, so those never wait here.
  */
 /**
- * Keeps a node that comes back from starting anything before what is no longer wanted on it has ended. There is a time for
- * that, which begins anew as long as the engine does not answer: it stops nothing then, and what it runs may live.
+ * Prevents a reconnecting node from starting tasks until its stale tasks have stopped. The wait has a timeout, which
+ * keeps restarting while the engine is unreachable, because stale containers may still run and cannot be stopped.
  */
 public final class StaleTaskBarrier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StaleTaskBarrier.class);
@@ -35,22 +35,22 @@ public final class StaleTaskBarrier implements AutoCloseable {
     private Optional<Thread> waiting = Optional.empty();
     private Runnable onOver = () -> {};
 
-    /** {@code patience}: for what takes longer to end than it should; {@code engineAnswers} may take a while to say. */
+    /** {@code patience} is the extra time allowed beyond the stop grace period. {@code engineAnswers} may block. */
     public StaleTaskBarrier(Duration patience, BooleanSupplier engineAnswers) {
         this.patience = patience;
         this.engineAnswers = engineAnswers;
     }
 
-    /** Calls back, on some thread, when tasks that had to wait may start. */
+    /** Sets the callback to run, on any thread, when waiting tasks may start. */
     public synchronized void onOver(Runnable callback) {
         onOver = callback;
     }
 
     /**
-     * The node hears what became of its tasks while it was away.
+     * Starts waiting for the tasks that became stale while the node was disconnected.
      *
-     * @param unwanted those that are to end, and the time that each has for it
-     * @param unknown there may be containers that no manager knows; {@link #swept} says that there are none
+     * @param unwanted the tasks that must stop, with their stop grace periods
+     * @param unknown whether containers unknown to the managers may exist; {@link #swept} reports that none are left
      */
     public synchronized void begin(Map<TaskKey, Duration> unwanted, boolean unknown) {
         if (unwanted.isEmpty() && !unknown) {
@@ -67,38 +67,37 @@ public final class StaleTaskBarrier implements AutoCloseable {
         }
     }
 
-    /** The task has ended; those that nobody waits for may be told as well. */
+    /** Records that a task has ended. May be called for any task. */
     public synchronized void ended(TaskKey task) {
         if (ending.remove(task)) {
             notifyAll();
         }
     }
 
-    /** No container is left that managers do not know. */
+    /** Records that no container unknown to the managers is left. */
     synchronized void swept() {
         strangers = false;
         notifyAll();
     }
 
-    /** Why nothing may start yet. */
+    /** Returns why tasks may not start yet, if there is a reason. */
     synchronized Optional<String> obstacle() {
         if (!ending.isEmpty()) {
-            return Optional.of("waits for what is no longer wanted on this node to stop: task "
-                    + ending.first().task() + (ending.size() == 1 ? "" : " and " + (ending.size() - 1) + " more"));
+            return Optional.of("waiting for stale tasks on this node to stop: task " + ending.first().task() + (ending.size() == 1 ? "" : " and " + (ending.size() - 1) + " more"));
         }
         return strangers
-                ? Optional.of("waits until this node has looked for containers that are no longer wanted")
+                ? Optional.of("waiting for this node to check for stale containers")
                 : Optional.empty();
     }
 
     private void await() {
         try {
             while (!over(engineAnswers.getAsBoolean())) {
-                // It has waited a while.
+                // The wait happens in over().
             }
             callback().run();
         } catch (InterruptedException _) {
-            // The daemon stops.
+            // The daemon is stopping.
         }
     }
 
@@ -106,13 +105,13 @@ public final class StaleTaskBarrier implements AutoCloseable {
         return onOver;
     }
 
-    /** Waits a while; whether nothing is waited for any more. */
+    /** Waits briefly and returns whether the barrier is open. */
     private synchronized boolean over(boolean answers) throws InterruptedException {
         long now = System.nanoTime();
         if (!answers) {
             deadline = now + allowed.toNanos();
         } else if (deadline - now <= 0) {
-            obstacle().ifPresent(left -> LOG.warn("tasks start now, although each of them still {}", left));
+            obstacle().ifPresent(left -> LOG.warn("starting tasks after a timeout; they were still {}", left));
             ending.clear();
             strangers = false;
         }

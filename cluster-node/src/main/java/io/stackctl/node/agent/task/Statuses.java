@@ -10,11 +10,11 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a task's status becomes, in Docker's words. */
+/** Builds task statuses, with Docker's messages where they exist. */
 public final class Statuses {
     private Statuses() {}
 
-    /** What the engine says of the container, beside what was known. */
+    /** Adds the container's ID and host ports to a status. */
     static Status withContainer(Status before, ContainerState container) {
         return new Status(
                 before.phase(),
@@ -52,7 +52,7 @@ public final class Statuses {
                 before.warnings());
     }
 
-    /** The container's process ended by itself. */
+    /** The container's process exited on its own. */
     static Status byItself(Status before, ContainerState container, Instant at) {
         if (container.exitCode() == 0 && container.error().isEmpty()) {
             return ended(before, Phase.COMPLETE, at, "finished", Optional.empty(), Optional.of(0));
@@ -65,7 +65,7 @@ public final class Statuses {
         return failed(before, at, error.toString(), Optional.of(container.exitCode()));
     }
 
-    /** We ended it, since its health check said that it does not work. */
+    /** The agent stopped the container because its health check failed. */
     static Status unhealthy(Status before, int exitCode, Optional<String> lastProbe, Instant at) {
         var output = lastProbe.map(String::strip).filter(words -> !words.isEmpty());
         var error = exit(exitCode) + ": dockerexec: unhealthy container"
@@ -73,49 +73,52 @@ public final class Statuses {
         return failed(before, at, error, Optional.of(exitCode));
     }
 
-    /** The agent stopped it, because it had lost its address on a network. */
+    /** The agent stopped the container because it lost its address on a network. */
     static Status disconnected(Status before, int exitCode, String network, Instant at) {
         return failed(
                 before, at, "task: its container was disconnected from network " + network, Optional.of(exitCode));
     }
 
-    /** Its container no longer exists. */
+    /** The task's container no longer exists. */
     static Status removed(Status before, Desired desired, Instant at) {
         return desired.compareTo(Desired.SHUTDOWN) >= 0
                 ? onRequest(before, before.exitCode(), at)
-                : failed(before, at, "task: its container was removed by someone else", Optional.empty());
+                : failed(before, at, "task: its container was removed outside of stackctl", Optional.empty());
     }
 
-    /** We ended it, since no manager was heard of for as long as its lease lasts: it may run elsewhere by now. */
+    /** The agent stopped the task because its lease expired. A replacement may already be running elsewhere. */
     public static Status leaseOver(Status before, Optional<Integer> exitCode, Instant at) {
-        var error = "its lease is over: this node has lost the managers";
-        return ended(before, Phase.ORPHANED, at, "lease over", Optional.of(error), exitCode);
+        var error = "lease expired: this node lost contact with the managers";
+        return ended(before, Phase.ORPHANED, at, "lease expired", Optional.of(error), exitCode);
     }
 
-    /** Nothing of it runs, and nothing will before its engine is back: it is lost as with its node. */
+    /** The task has no process and its engine is unreachable, so it is treated like a task on a lost node. */
     static Status engineLost(Status before, Instant at) {
-        var error = "its container engine does not answer any more";
+        var error = "the Docker Engine on its node stopped responding";
         return ended(before, Phase.ORPHANED, at, "engine lost", Optional.of(error), Optional.empty());
     }
 
-    /** We ended it, since managers wanted that. */
+    /** The agent stopped the task at the managers' request. */
     static Status onRequest(Status before, Optional<Integer> exitCode, Instant at) {
         return ended(before, Phase.SHUTDOWN, at, "shutdown", Optional.empty(), exitCode);
     }
 
-    /** It cannot go on: rejected before its container was to start, failed after that. */
+    /** The task cannot continue. It is rejected if it had not reached the starting phase, and failed otherwise. */
     static Status failed(Status before, Instant at, String error, Optional<Integer> exitCode) {
         var phase = before.phase().compareTo(Phase.STARTING) < 0 ? Phase.REJECTED : Phase.FAILED;
         return ended(before, phase, at, before.message(), Optional.of(error), exitCode);
     }
 
-    /** It cannot go on at present, and waits: the same phase, with the reason for whoever looks at it. */
+    /** The task is temporarily blocked. It keeps its phase and shows the reason. */
     static Status hindered(Status before, Instant at, String reason) {
         var words = Strings.atMost(reason, io.stackctl.cluster.Limits.MESSAGE_LENGTH);
         return waiting(before, at, words, Optional.of(words), before.halted());
     }
 
-    /** It goes on, in the same phase, with what is wrong with it now; the engine speaks for it. */
+    /**
+     * Sets the message and error without changing the phase, and clears the halted flag because the engine is
+     * responding.
+     */
     static Status with(Status before, Instant at, String message, Optional<String> error) {
         return waiting(before, at, message, error, false);
     }

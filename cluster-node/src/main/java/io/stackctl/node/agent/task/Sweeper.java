@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes what is ours and belongs to no task that managers know: containers, networks, files. Does nothing before it
- * was allowed to, which takes a complete and up-to-date picture: after a restore, what looks strange may be the data of
- * a user.
+ * Removes this node's containers, networks and files that belong to no known task. Does nothing until {@link #allow} is
+ * called, which requires a complete and current desired node state: after a restore, an unknown container may hold user
+ * data.
  */
 public final class Sweeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
@@ -32,10 +32,10 @@ public final class Sweeper implements AutoCloseable {
     private boolean allowed;
     private boolean asked;
 
-    /** When a sweep is due that nobody waits for, by {@link System#nanoTime}. */
+    /** When the next low-priority sweep is due, in {@link System#nanoTime} units. */
     private OptionalLong due = OptionalLong.empty();
 
-    /** {@code known}: ids of the tasks that have a runner. */
+    /** {@code known} supplies the IDs of the tasks that have a runner. */
     public Sweeper(NodeTools tools, Supplier<SortedSet<String>> known) {
         this.tools = tools;
         this.known = known;
@@ -60,8 +60,8 @@ public final class Sweeper implements AutoCloseable {
     }
 
     /**
-     * For what only others can have changed, such as a container of somebody's own that has left a network. A list of all containers is
-     * much work for an engine, so many of these are one sweep.
+     * Schedules a delayed sweep for external changes, such as a standalone container leaving a network. Listing all
+     * containers is expensive for the engine, so these requests are coalesced.
      */
     public synchronized void sweepLater() {
         if (due.isEmpty()) {
@@ -80,14 +80,14 @@ public final class Sweeper implements AutoCloseable {
                     pauses.reset();
                 } catch (RuntimeFailure | IOException failure) {
                     if (pauses.tries() == 0) {
-                        LOG.warn("cannot tidy up yet: {}", failure.getMessage());
+                        LOG.warn("cannot clean up unused containers, networks and files yet: {}", failure.getMessage());
                     }
                     TimeUnit.NANOSECONDS.sleep(pauses.next().toNanos());
                     sweepSoon();
                 }
             }
         } catch (InterruptedException _) {
-            // The daemon stops.
+            // The daemon is stopping.
         }
     }
 
@@ -104,7 +104,7 @@ public final class Sweeper implements AutoCloseable {
     }
 
     private void sweep() throws RuntimeFailure, IOException, InterruptedException {
-        // Containers are listed before tasks are asked for: what a runner makes in between is known by then.
+        // List containers before tasks, so that a container that a runner creates in between is never seen as unknown.
         var containers = tools.runtime().containers();
         var tasks = known.get();
         goOnUnlessClosed();
@@ -131,7 +131,7 @@ public final class Sweeper implements AutoCloseable {
         tools.networks().sweep();
     }
 
-    /** A call of the engine outlasts an interrupt; what a later worker has made since is a stranger to this one. */
+    /** An engine call can outlast an interrupt, and this sweeper would see a later worker's containers as unknown. */
     private static void goOnUnlessClosed() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -139,7 +139,7 @@ public final class Sweeper implements AutoCloseable {
     }
 
     private Void end(OwnContainer stranger) throws RuntimeFailure {
-        LOG.info("removing container {}: no manager knows its task", stranger.name());
+        LOG.info("removing container {}: its task is unknown to the managers", stranger.name());
         if (stranger.running()) {
             tools.runtime().stop(stranger.container(), AgentLimits.STRANGER_GRACE);
         }
@@ -158,7 +158,7 @@ public final class Sweeper implements AutoCloseable {
         }
     }
 
-    /** Nothing is removed any more once this has returned, unless the engine takes longer than it is waited for. */
+    /** After this returns, nothing more is removed, unless an engine call outlasts the close timeout. */
     @Override
     public void close() {
         Threads.end(List.of(thread), Limits.CLOSE_WAIT);

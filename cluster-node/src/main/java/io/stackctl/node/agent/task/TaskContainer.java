@@ -22,7 +22,7 @@ public final class TaskContainer {
     private volatile boolean terminated;
     private Optional<Duration> pausedSince = Optional.empty();
 
-    /** {@code recordedId}: from the task's status before the daemon restarted. */
+    /** {@code recordedId} is the container ID in the task's status from before the daemon restarted. */
     TaskContainer(NodeTools tools, Optional<String> recordedId) {
         this.tools = tools;
         this.id = recordedId;
@@ -52,7 +52,7 @@ public final class TaskContainer {
                 : Statuses.byItself(status, container, now);
     }
 
-    /** Looks it up by id first, because {@code docker rename} changes the name. */
+    /** Looks the container up by ID first, because {@code docker rename} changes the name. */
     Optional<ContainerState> find(TaskAssignment task) throws RuntimeFailure {
         var name = Labels.containerName(task);
         var found = id.isPresent() ? tools.runtime().inspect(id.get()) : Optional.<ContainerState>empty();
@@ -120,7 +120,7 @@ public final class TaskContainer {
                                 .orElse(assigned.network().value())));
     }
 
-    /** Stops it with the task's grace period, and returns its exit code. */
+    /** Stops the container with the task's grace period and returns its exit code. */
     int stop(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         tools.runtime().stop(container.container(), task.spec().container().stopGrace());
         return tools.runtime().inspect(container.container()).orElse(container).exitCode();

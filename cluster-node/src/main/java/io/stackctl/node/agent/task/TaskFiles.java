@@ -22,9 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * What is in the files of a task: the contents of its secrets and configs, and where one is a template, what that makes. A
- * template may ask for the other files of the task by their targets, and for its environment. The result is nowhere but in
- * the task's file, which is in memory.
+ * Produces the contents of a task's secret and config files, and renders those that are templates. A template can read
+ * the task's environment, and its other files by target. The result is stored only in the task's in-memory file.
  */
 final class TaskFiles {
     private final TaskAssignment task;
@@ -37,7 +36,7 @@ final class TaskFiles {
         this.contents = contents;
     }
 
-    /** Empty until all that it needs has arrived. */
+    /** Returns empty until all required contents have arrived. */
     Optional<Bytes> content(AssignedFile file) throws RuntimeFailure {
         var driver = file.reference().version().flatMap(ContentVersion::templating);
         var stored = contents.apply(file.content());
@@ -63,7 +62,7 @@ final class TaskFiles {
         try {
             var bytes = template.render(text(stored), functions).getBytes(StandardCharsets.UTF_8);
             if (bytes.length > AgentLimits.RENDERED_BYTES) {
-                throw refused(file, "it becomes larger than " + AgentLimits.RENDERED_BYTES + " bytes");
+                throw refused(file, "the result is larger than " + AgentLimits.RENDERED_BYTES + " bytes");
             }
             return Bytes.of(bytes);
         } catch (TemplateException mistake) {
@@ -86,7 +85,7 @@ final class TaskFiles {
         return Value.of(text(contents.apply(found.content()).orElseThrow()));
     }
 
-    /** What the service sets, as the container gets it. */
+    /** Returns the service's environment variables with placeholders expanded. */
     private Map<String, String> environment() throws RuntimeFailure {
         var environment = new TreeMap<String, String>();
         for (var variable : task.spec().container().command().environment()) {
@@ -102,7 +101,7 @@ final class TaskFiles {
         if (arguments.size() == 1 && arguments.getFirst() instanceof Value.Text(var name)) {
             return name;
         }
-        throw TemplateException.executing("secret, config and env take one name");
+        throw TemplateException.executing("secret, config and env each take exactly one string argument");
     }
 
     private static String text(Bytes content) {
@@ -112,13 +111,13 @@ final class TaskFiles {
                     .decode(ByteBuffer.wrap(content.toArray()))
                     .toString();
         } catch (CharacterCodingException _) {
-            throw TemplateException.executing("only UTF-8 text can be in a template, or be put into one");
+            throw TemplateException.executing("templates and the secrets and configs that they include must be UTF-8 text");
         }
     }
 
     private static RuntimeFailure refused(AssignedFile file, String reason) {
         var kind = file.content().kind() == AssignedFile.Kind.SECRET ? "secret " : "config ";
         return new RuntimeFailure(
-                Kind.REFUSED, "cannot fill in " + kind + file.reference().name() + ": " + reason);
+                Kind.REFUSED, "cannot render " + kind + file.reference().name() + ": " + reason);
     }
 }

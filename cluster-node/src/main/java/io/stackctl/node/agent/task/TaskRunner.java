@@ -16,18 +16,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /*
- * How a runner works
- *
- * It looks at three things - what managers want, how far the task is, what the engine says of its container - and takes
- * one step; then it waits until one of them may have changed. A signal carries no news: an event of the engine only says
- * "look again". So an event that is lost, late or repeated does no harm, and a restart of daemon or engine is no special
- * case: the runner looks, and goes on from what it sees.
- *
- * The phase only moves down the list of Phase. It is set before the step that it names is taken, so that after a crash
- * the recorded phase is never ahead of, and at most one step behind, what was done; each step may be taken twice.
+ * A runner compares the desired state, the task's phase and the container's state, takes one step, and waits until one
+ * of them may have changed. A signal carries no data; an engine event only triggers another check. Lost, late and
+ * duplicate events are therefore harmless, and a daemon or engine restart needs no special handling.
+ * The phase only advances. It is set before its step is taken, so after a crash the recorded phase is never ahead of
+ * the work done, and at most one step behind. Every step is idempotent.
  */
 
-/** Walks one task from its assignment to its end, on one thread of its own. */
+/** Drives one task from assignment to removal on a dedicated thread. */
 public final class TaskRunner implements Runnable {
     private final TaskKey key;
     private final NodeTools tools;
@@ -42,10 +38,10 @@ public final class TaskRunner implements Runnable {
     private final TaskContainer own;
     private final ContainerStart start;
     private boolean adopted;
-    /** How long to wait for a signal before looking again without one. */
+    /** How long to wait for a signal before checking again anyway. */
     private Optional<Duration> pause = Optional.empty();
 
-    /** Of the engine, in the present phase. */
+    /** The number of engine failures in the current phase. */
     private int failures;
 
     private volatile boolean waitsForPicture;
@@ -58,11 +54,11 @@ public final class TaskRunner implements Runnable {
     }
 
     /**
-     * One task's runner.
+     * Creates the runner for one task.
      *
-     * @param recorded how far the task was when the daemon last knew
-     * @param fresh it was never on this node before
-     * @param onRemoved its container is gone
+     * @param recorded the task's last saved status
+     * @param fresh whether the task has never been on this node
+     * @param onRemoved called after the task's container is removed
      */
     public TaskRunner(NodeTools tools, Orders orders, Optional<Status> recorded, boolean fresh, Runnable onRemoved) {
         this.key = orders.assignment().key();
@@ -79,7 +75,7 @@ public final class TaskRunner implements Runnable {
         this.tracker = new TaskStatusTracker(tools.clock(), this::report, recorded);
     }
 
-    /** From any thread: managers want this now. */
+    /** Passes new orders from the managers. May be called from any thread. */
     public void follow(Orders orders) {
         inbox.put(orders);
         if (waitsForPicture) {
@@ -87,7 +83,7 @@ public final class TaskRunner implements Runnable {
         }
     }
 
-    /** From any thread: look at the container again. */
+    /** Triggers a check of the container. May be called from any thread. */
     public void look() {
         inbox.signal();
     }
@@ -129,7 +125,7 @@ public final class TaskRunner implements Runnable {
                 }
             }
         } catch (InterruptedException _) {
-            // The daemon stops; the container lives on.
+            // The daemon is stopping. The container keeps running.
         }
     }
 
@@ -159,7 +155,7 @@ public final class TaskRunner implements Runnable {
         };
     }
 
-    /** Finds the container that an earlier life of the daemon made, and takes the task up where it stands. */
+    /** Adopts the container that an earlier run of the daemon created, and resumes the task from its current state. */
     private void adopt(Orders orders) throws RuntimeFailure {
         var found = inspect(orders);
         adopted = true;
@@ -191,7 +187,8 @@ public final class TaskRunner implements Runnable {
             }
             case Preparation.Progress.Made(var created) -> {
                 var container = tools.runtime().inspect(created.container());
-                // A container that was there already is no news to the engine: it warned when it was made.
+                // The engine returns warnings only on creation, so keep the earlier warnings for an existing
+                // container.
                 var before = created.warnings().isEmpty()
                         ? tracker.status()
                         : tracker.status().warning(created.warnings());
@@ -283,12 +280,12 @@ public final class TaskRunner implements Runnable {
     }
 
     private Next listen(TaskAssignment task, ContainerState container) {
-        failures = 0; // It is looked at often, and few failures in a row are not made of many looks.
+        failures = 0; // This step is polled often, so occasional failures must not add up to the limit.
         if (tracker.isHindered()) {
-            return Next.AGAIN; // It is over with this step; what was wrong before may still be.
+            return Next.AGAIN; // This step clears the engine failure. Check again, because the earlier error may still apply.
         }
         if (tracker.phase() == Phase.STARTING || tracker.status().error().isPresent()) {
-            waitsForPicture = true; // Its service's ports may become the right ones.
+            waitsForPicture = true; // An update may correct the service's ports.
             var answer = listening.ask(task, container);
             waitsForPicture = answer.complaint().isPresent();
             if (answer.ready()) {
@@ -343,7 +340,7 @@ public final class TaskRunner implements Runnable {
         return found;
     }
 
-    /** How long to wait before the next try; empty when the task has ended with the failure. */
+    /** Returns the delay before the next attempt; empty if the failure ended the task. */
     private Optional<Duration> afterFailure(Orders orders, RuntimeFailure failure) {
         boolean ending = orders.gone() || orders.assignment().desired().compareTo(Desired.SHUTDOWN) >= 0;
         boolean mayPass =

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What one task says of itself: kept by its runner, and told managers whenever it changes. Not for several threads. */
+/** Holds a task's status for its runner and reports each change to the managers. Not thread-safe. */
 final class TaskStatusTracker {
     private final InstantSource clock;
     private final Consumer<Status> managers;
     private Status status;
 
-    /** What it said before the engine's failures took its place. */
+    /** The status before engine failures replaced it. */
     private Optional<Status> undisturbed = Optional.empty();
 
     TaskStatusTracker(InstantSource clock, Consumer<Status> managers, Optional<Status> recorded) {
@@ -37,21 +37,21 @@ final class TaskStatusTracker {
         managers.accept(now);
     }
 
-    /** The same phase, with other words. */
+    /** Sets the message without changing the phase. */
     void says(String message) {
         if (!message.equals(status.message())) {
             is(status.moved(status.phase(), clock.instant(), Strings.atMost(message, Limits.MESSAGE_LENGTH)));
         }
     }
 
-    /** The same words, with something that is wrong beside them, or no longer. */
+    /** Sets or clears the error without changing the message. */
     void complains(Optional<String> error) {
         if (!error.equals(status.error())) {
             is(Statuses.with(status, clock.instant(), status.message(), error));
         }
     }
 
-    /** A warning holds of the task that runs, or does not any more. */
+    /** Adds or removes a warning on the running task. */
     void warns(String text, boolean holds) {
         if (status.warnings().contains(text) != holds) {
             var warnings = new ArrayList<>(status.warnings());
@@ -64,7 +64,7 @@ final class TaskStatusTracker {
         }
     }
 
-    /** The engine does not do what it is asked, which may pass. */
+    /** Reports an engine failure that may be temporary. */
     void hindered(String reason) {
         if (status.phase().terminal()) {
             return;
@@ -76,12 +76,12 @@ final class TaskStatusTracker {
         }
     }
 
-    /** Whether it speaks of the engine's failures now. */
+    /** Whether the status currently shows an engine failure. */
     boolean isHindered() {
         return undisturbed.isPresent();
     }
 
-    /** The engine does what it is asked again: the task says what it said before the failures. */
+    /** Restores the message and error from before the engine failures. */
     void recovered() {
         var earlier = undisturbed;
         undisturbed = Optional.empty();

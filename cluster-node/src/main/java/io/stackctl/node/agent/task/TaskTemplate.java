@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Fills in what a service may say of its task: {@code {{.Node.Hostname}}}, {@code {{.Task.Slot}}},
- * {@code {{index .Service.Labels "key"}}}, {@code {{join "-" .Service.Name .Task.Slot}}}. Whatever it does not know is
- * refused: a template that is left as it stands would be a wrong value without a word.
+ * Expands task placeholders in a service spec: {@code {{.Node.Hostname}}}, {@code {{.Task.Slot}}}, {@code {{index
+ * .Service.Labels "key"}}}, {@code {{join "-" .Service.Name .Task.Slot}}}. Unknown placeholders are rejected, because
+ * leaving them unexpanded would silently produce a wrong value.
  */
 public final class TaskTemplate {
     private static final Pattern ACTION = Pattern.compile("\\{\\{.*?}}", Pattern.DOTALL);
@@ -31,7 +31,7 @@ public final class TaskTemplate {
     private final Host host;
     private Optional<Value> data = Optional.empty();
 
-    /** Tells of the machine, when a template asks. */
+    /** Describes the host when a template needs it. */
     public interface Host {
         EngineDescription describe() throws RuntimeFailure;
     }
@@ -51,11 +51,11 @@ public final class TaskTemplate {
             return GoTemplate.parse(text, TaskPlaceholders.FUNCTIONS).applyStrictly(data, AgentLimits.TEMPLATE_WORK);
         } catch (TemplateException mistake) {
             var actions = ACTION.matcher(text).results().map(MatchResult::group).collect(Collectors.joining(" "));
-            throw new RuntimeFailure(Kind.REFUSED, "cannot fill in the template " + actions + ": " + mistake.reason());
+            throw new RuntimeFailure(Kind.REFUSED, "cannot expand template " + actions + ": " + mistake.reason());
         }
     }
 
-    /** The text of a config or secret, with functions of its own. */
+    /** Renders a config or secret with additional template functions. */
     String render(String text, Map<String, TemplateFunction> more) throws RuntimeFailure {
         var functions = new LinkedHashMap<>(TaskPlaceholders.FUNCTIONS);
         functions.putAll(more);

@@ -1,4 +1,4 @@
-/** The tasks of this node: from an assignment to a container that runs, is watched, and is taken away. */
+/** The task lifecycle on this node: creates, starts, monitors and removes the container for each assignment. */
 @NullMarked
 package io.stackctl.node.agent.task;
 

@@ -3,7 +3,7 @@ package io.stackctl.node.agent.thread;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** A flag that one thread waits for and others raise; raising it often is raising it once. */
+/** A flag that one thread waits for and other threads raise. Repeated signals coalesce. */
 public final class News {
     private boolean raised;
 
@@ -12,7 +12,7 @@ public final class News {
         notifyAll();
     }
 
-    /** Waits until it is raised, at most that long, and lowers it. True when it was raised. */
+    /** Waits for the flag and clears it. Returns false on timeout. */
     public synchronized boolean await(Duration atMost) throws InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();
         while (!raised) {

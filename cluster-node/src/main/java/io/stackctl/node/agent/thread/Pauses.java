@@ -2,7 +2,7 @@ package io.stackctl.node.agent.thread;
 
 import java.time.Duration;
 
-/** Pauses between tries of one thing: each twice as long as the one before, up to a longest. Not for several threads. */
+/** Exponential backoff: each delay doubles, up to a maximum. Not thread-safe. */
 public final class Pauses {
     private final Duration first;
     private final Duration longest;
@@ -13,7 +13,7 @@ public final class Pauses {
         this.longest = longest;
     }
 
-    /** How long to wait before the next try. */
+    /** Returns the delay before the next attempt. */
     public Duration next() {
         int doublings = Math.min(tries, 20);
         tries++;
@@ -21,12 +21,12 @@ public final class Pauses {
         return pause.compareTo(longest) < 0 ? pause : longest;
     }
 
-    /** How often {@link #next} was asked since it last went well. */
+    /** The number of calls to {@link #next} since the last reset. */
     public int tries() {
         return tries;
     }
 
-    /** It went well: the next pause is the first again. */
+    /** Resets the delay after a success. */
     public void reset() {
         tries = 0;
     }

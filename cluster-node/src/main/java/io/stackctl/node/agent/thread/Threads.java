@@ -3,20 +3,20 @@ package io.stackctl.node.agent.thread;
 import java.time.Duration;
 import java.util.Collection;
 
-/** Ends of threads. */
+/** Stops and joins threads. */
 public final class Threads {
     private Threads() {}
 
     /**
-     * Interrupts all of them and waits until those that were started have ended, all together at most for {@code limit}: a call of the
-     * engine may not hear the interrupt. The caller's own interrupt ends the wait and is kept.
+     * Interrupts the threads and waits up to {@code limit} in total for them to exit, because an engine call may ignore
+     * the interrupt. Interrupting the caller ends the wait and preserves its interrupt status.
      */
     public static void end(Collection<Thread> threads, Duration limit) {
         threads.forEach(Thread::interrupt);
         await(threads, limit);
     }
 
-    /** Waits until those that were started have ended; all together at most for {@code limit}. */
+    /** Waits up to {@code limit} in total for the started threads to exit. */
     public static void await(Collection<Thread> threads, Duration limit) {
         long deadline = System.nanoTime() + limit.toNanos();
         try {

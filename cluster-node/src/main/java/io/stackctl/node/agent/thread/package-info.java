@@ -1,4 +1,4 @@
-/** Tools for threads that wait for news and try again. */
+/** Signaling, backoff and shutdown for the agent's threads. */
 @NullMarked
 package io.stackctl.node.agent.thread;
 
