@@ -16,8 +16,9 @@ import io.stackctl.wire.proto.StackMessage;
 import io.stackctl.wire.proto.TaskMessage;
 
 /**
- * What a manager answers to a command. It has left out what the command does not know ({@link ReaderFormat}), so the
- * messages are not searched for that again: what protobuf needs to do so takes longer to load than most commands run.
+ * Decodes a manager's responses to the CLI. The manager has already removed the fields that the CLI does not know
+ * ({@link ReaderFormat}), so the check for unknown fields is skipped: loading the protobuf descriptors that it needs
+ * takes longer than most commands run.
  */
 public final class AnswerCodec {
     private AnswerCodec() {}

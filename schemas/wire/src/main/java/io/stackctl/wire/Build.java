@@ -5,19 +5,19 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 
 /**
- * A build of the project, as tool and daemon tell each other of theirs.
+ * Identifies a build of the project. The CLI and the daemon exchange these values.
  *
  * @param version such as {@code 1.2.0}
- * @param commit the whole id, with {@code -dirty} when files were changed since; empty where it is not known
+ * @param commit the full commit ID, with {@code -dirty} if there were uncommitted changes; empty if unknown
  */
 public record Build(String version, String commit) {
-    /** In the launcher's jar; Maven writes it. */
+    /** A resource that Maven writes into the launcher's jar. */
     private static final String FILE = "/stackctl.properties";
 
-    /** Letters by which people know a commit. */
+    /** The length of an abbreviated commit ID. */
     private static final int SHORT = 12;
 
-    /** This one. */
+    /** The running build. */
     public static final Build THIS = read();
 
     private static Build read() {
@@ -33,7 +33,7 @@ public record Build(String version, String commit) {
                 facts.getProperty("git.build.version", "development"), facts.getProperty("git.commit.id.describe", ""));
     }
 
-    /** The commit as people write it; empty where it is not known. */
+    /** Returns the abbreviated commit ID, or an empty string if it is unknown. */
     public String shortCommit() {
         int mark = commit.indexOf('-');
         return mark < 0
@@ -41,13 +41,13 @@ public record Build(String version, String commit) {
                 : commit.substring(0, Math.min(SHORT, mark)) + commit.substring(mark);
     }
 
-    /** Whether both are the same, as far as that is known. */
+    /** Returns whether the versions match, and the commits too if both are known. */
     public boolean agrees(Build other) {
         return version.equals(other.version)
                 && (commit.isEmpty() || other.commit.isEmpty() || commit.equals(other.commit));
     }
 
-    /** {@code 1.2.0 (commit 0123456789ab)}. */
+    /** Returns a text such as {@code 1.2.0 (commit 0123456789ab)}. */
     @Override
     public String toString() {
         return commit.isEmpty() ? version : version + " (commit " + shortCommit() + ")";

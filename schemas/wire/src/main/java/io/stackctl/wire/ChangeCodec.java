@@ -18,11 +18,11 @@ import io.stackctl.wire.proto.PutAnswerMessage;
 import io.stackctl.wire.proto.PutSpecMessage;
 import java.util.List;
 
-/** Changes of the state: the entries of transactions and snapshots. */
+/** Converts state changes, the entries of transactions and snapshots, to and from messages. */
 public final class ChangeCodec {
     private ChangeCodec() {}
 
-    /** The changes as bytes, for a part of a snapshot. */
+    /** Serializes changes as one part of a snapshot. */
     public static byte[] toBytes(List<Change> changes) {
         var message = ChangesMessage.newBuilder();
         changes.forEach(change -> message.addChanges(toMessage(change)));

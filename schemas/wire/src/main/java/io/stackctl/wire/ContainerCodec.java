@@ -18,7 +18,7 @@ import io.stackctl.wire.proto.PrivilegesMessage;
 import io.stackctl.wire.proto.PullPolicyMessage;
 import io.stackctl.wire.proto.UlimitMessage;
 
-/** The container of a service's tasks. */
+/** Converts container specs to and from messages. */
 final class ContainerCodec {
     private ContainerCodec() {}
 

@@ -15,7 +15,7 @@ import io.stackctl.wire.proto.ServiceLoginsMessage;
 import io.stackctl.wire.proto.StoredConfigMessage;
 import io.stackctl.wire.proto.StoredSecretMessage;
 
-/** Stored secrets and configs with their content, and the logins of services. */
+/** Converts stored secrets, configs and registry credentials to and from messages. */
 public final class ContentCodec {
     private ContentCodec() {}
 

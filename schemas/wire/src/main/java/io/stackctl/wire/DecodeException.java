@@ -1,6 +1,8 @@
 package io.stackctl.wire;
 
-/** Bytes or a message that do not lead to a record: damaged, incomplete, or written by a newer version. */
+/**
+ * Thrown when bytes or a message cannot be decoded because they are corrupt, incomplete or written by a newer version.
+ */
 public final class DecodeException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -12,7 +14,10 @@ public final class DecodeException extends Exception {
         super(message, cause);
     }
 
-    /** What a newer version wrote; {@code what} is the beginning of a sentence, such as "a change of an unknown kind". */
+    /**
+     * Creates the exception for data from a newer version. {@code what} is the subject of the sentence, such as "a
+     * change of an unknown kind".
+     */
     public static DecodeException fromNewerVersion(String what) {
         return new DecodeException(what + " was written by a newer version of stackctl: upgrade this node");
     }

@@ -10,28 +10,33 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What every {@code fromMessage} has in common: the check of the whole message, and parts that repeat or may be absent. */
+/**
+ * Shared code of the {@code fromMessage} methods: validates the whole message and reads repeated and optional fields.
+ */
 final class Decoding {
-    /** Makes a record of a checked message. */
+    /** Converts a validated message to a record. */
     interface Reader<M, R> {
         R read(M message) throws DecodeException;
     }
 
     private Decoding() {}
 
-    /** Checks the message with all its parts and reads it; what a record's constructor refuses is a damaged message. */
+    /**
+     * Validates the message recursively and reads it. A value that a record's constructor rejects is reported as a
+     * corrupt message.
+     */
     static <M extends Message, R> R decode(M message, Reader<M, R> reader) throws DecodeException {
         MessageCheck.check(message);
         return checkedValues(message, reader);
     }
 
-    /** Without the check of the whole message. */
+    /** Reads the message without validating its structure. */
     static <M extends Message, R> R checkedValues(M message, Reader<M, R> reader) throws DecodeException {
         try {
             return reader.read(message);
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException refused) {
             var name = message.getDescriptorForType().getName();
-            throw new DecodeException("a " + name + " holds a value that cannot be: " + refused.getMessage(), refused);
+            throw new DecodeException("a " + name + " contains an invalid value: " + refused.getMessage(), refused);
         }
     }
 
@@ -39,7 +44,7 @@ final class Decoding {
         try {
             return parser.parseFrom(bytes);
         } catch (InvalidProtocolBufferException damaged) {
-            throw new DecodeException("the bytes are no message of stackctl: " + damaged.getMessage(), damaged);
+            throw new DecodeException("the bytes are not a valid stackctl message: " + damaged.getMessage(), damaged);
         }
     }
 
@@ -59,7 +64,7 @@ final class Decoding {
         return present ? Optional.of(value) : Optional.empty();
     }
 
-    /** Of two rows with one key the later counts. */
+    /** If two rows have the same key, the later row wins. */
     static <M, K extends Comparable<K>, R> SortedMap<K, R> rows(List<M> rows, Reader<M, K> key, Reader<M, R> value)
             throws DecodeException {
         var records = new TreeMap<K, R>();

@@ -15,7 +15,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Behind which nodes the addresses of tasks are, grouped by node: thousands of them share a few. */
+/**
+ * Converts the mapping from task addresses to nodes. Addresses are grouped by node, because thousands of them share a
+ * few nodes.
+ */
 final class EndpointCodec {
     private EndpointCodec() {}
 

@@ -4,8 +4,8 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The two directions between an enum of ours and that of a message, matched by name: {@code READY} is
- * {@code DESIRED_READY} with the prefix {@code DESIRED_}. Making a table fails when a value has no counterpart.
+ * Maps between a domain enum and a protobuf enum by name: with the prefix {@code DESIRED_}, {@code READY} maps to
+ * {@code DESIRED_READY}. Creating a table fails if a value has no counterpart.
  */
 final class EnumTable<E extends Enum<E>, M extends Enum<M>> {
     private final Class<E> type;

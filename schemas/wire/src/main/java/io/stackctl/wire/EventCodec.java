@@ -6,7 +6,7 @@ import io.stackctl.event.ClusterEvent.Kind;
 import io.stackctl.wire.proto.EventMessage;
 import io.stackctl.wire.proto.EventTypeMessage;
 
-/** Events as messages. */
+/** Converts cluster events to and from messages. */
 public final class EventCodec {
     private static final EnumTable<Kind, EventTypeMessage> TYPES =
             EnumTable.of(Kind.class, EventTypeMessage.class, "EVENT_TYPE_");

@@ -13,23 +13,23 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Fields that a format of the log brought, marked with {@code (since)} in the proto files. Whoever reads only older formats
- * refuses a message that has one of them, so a writer asks here first.
+ * Finds and removes fields that were added in later Raft log formats, which the proto files mark with {@code (since)}.
+ * A reader of an older format rejects a message with such a field, so writers check here first.
  */
 public final class FieldFormats {
     private static final int FIRST = 1;
 
-    /** The highest format of any field in a message of that kind, at whatever depth. */
+    /** Caches, per message type, the highest format of any field at any depth. */
     private static final Map<Descriptor, Integer> NEWEST = new ConcurrentHashMap<>();
 
     private FieldFormats() {}
 
-    /** The newest format of which this program knows a field. */
+    /** Returns the newest format in which this build knows a field. */
     public static int newest() {
         return newest(TransactionMessage.getDescriptor());
     }
 
-    /** A field of the message that readers of that format do not know; empty when they know all that is set. */
+    /** Returns the name of a set field that readers of {@code format} do not know, or empty if there is none. */
     public static Optional<String> newer(Message message, int format) {
         if (newest(message.getDescriptorForType()) <= format) {
             return Optional.empty();
@@ -49,8 +49,8 @@ public final class FieldFormats {
         return Optional.empty();
     }
 
-    /** The message without what readers of that format do not know. */
-    @SuppressWarnings("unchecked") // A message's builder builds a message of its own kind.
+    /** Returns the message without the fields that readers of {@code format} do not know. */
+    @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.
     public static <M extends Message> M without(M message, int format) {
         return newer(message, format).isEmpty()
                 ? message

@@ -8,7 +8,7 @@ import io.stackctl.wire.proto.ConfigSpecMessage;
 import io.stackctl.wire.proto.FileReferenceMessage;
 import io.stackctl.wire.proto.SecretSpecMessage;
 
-/** Specs of secrets and configs, and the files that containers see of them. */
+/** Converts secret and config specs, and their file references in containers, to and from messages. */
 final class FileCodec {
     private FileCodec() {}
 

@@ -20,7 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Published ports and the tasks behind them, all or as what changed. */
+/** Converts published ports and their backend tasks, in full or as a delta, to and from messages. */
 final class FrontendCodec {
     private FrontendCodec() {}
 
@@ -38,7 +38,7 @@ final class FrontendCodec {
         });
     }
 
-    /** All of them, when the message has all. */
+    /** Returns all frontends if the message contains the full list. */
     static Optional<List<Frontend>> whole(Assignments message) throws DecodeException {
         return message.getFrontendsChanged() ? Optional.of(frontends(message)) : Optional.empty();
     }
@@ -134,7 +134,7 @@ final class FrontendCodec {
                 return protocol;
             }
         }
-        throw new DecodeException("the protocol " + text + " is unknown: upgrade this node");
+        throw new DecodeException("unknown protocol " + text + ": upgrade this node");
     }
 
     private static BackendMessage backend(Frontend.Backend backend) {

@@ -11,7 +11,7 @@ import io.stackctl.wire.proto.BirthMessage;
 import io.stackctl.wire.proto.SpecKeyMessage;
 import io.stackctl.wire.proto.TaskKeyMessage;
 
-/** Keys of several parts. */
+/** Converts composite keys to and from messages. */
 final class KeyCodec {
     private KeyCodec() {}
 

@@ -4,7 +4,7 @@ import io.stackctl.wire.proto.LockHolderMessage;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Who has the lock of a stack, what for, and since when. */
+/** The holder of a stack's lock, with the purpose and start time. */
 public record LockHolder(String stack, String who, String what, Instant since) {
     public static LockHolder fromMessage(LockHolderMessage message) {
         return new LockHolder(
@@ -20,7 +20,7 @@ public record LockHolder(String stack, String who, String what, Instant since) {
                 .build();
     }
 
-    /** For whoever has to wait. */
+    /** Returns the message for a waiting client. */
     @Override
     public String toString() {
         return "stack " + stack + " is locked by " + who + " (" + what + ") since "

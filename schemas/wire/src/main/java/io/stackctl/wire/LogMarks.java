@@ -12,27 +12,31 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How far the logs of tasks were read, so that who has to ask again gets each line once. A log that is asked for again
- * begins with the lines of the mark's own time: as many as were read are passed over. Not for use by two threads.
+ * Tracks how far each task's log has been read, so that a reconnecting reader gets each line exactly once. A resumed
+ * log starts at the mark's timestamp, and the lines with that timestamp that were already read are skipped. Not
+ * thread-safe.
  */
 public final class LogMarks {
-    /** The tail of a log that is all of it. */
+    /** The tail value that selects the whole log. */
     public static final int ALL = -1;
 
-    /** Tasks that are remembered; of one that was quiet for longest all is read again. */
+    /**
+     * The maximum number of tracked tasks. Beyond it, the task that has been idle longest is dropped and its log is
+     * read again in full.
+     */
     private static final int MOST = 10_000;
 
     private final TreeMap<String, LogMark> marks = new TreeMap<>();
-    /** From where logs were asked for again, until their lines are past it. */
+    /** The marks from which logs were resumed, kept until a later line arrives. */
     private final TreeMap<String, LogMark> repeated = new TreeMap<>();
 
-    /** Marks of somebody who reads on; empty for who begins. */
+    /** Starts from the marks of a resuming reader, or from none for a new reader. */
     public LogMarks(Collection<LogMark> read) {
         read.stream().limit(MOST).forEach(mark -> marks.put(mark.getTaskId(), mark));
         repeated.putAll(marks);
     }
 
-    /** Notes a line; false when it was read before. */
+    /** Records a line. Returns false if it was already read. */
     public boolean take(LogLine line) {
         var task = line.getTaskId();
         var from = repeated.get(task);
@@ -76,7 +80,7 @@ public final class LogMarks {
                 .build();
     }
 
-    /** The task's log is asked for again; from where. Empty when nothing of it was read. */
+    /** Returns the mark from which to resume the task's log, or empty if none of it was read. */
     public Optional<LogMark> again(String task) {
         var mark = Optional.ofNullable(marks.get(task));
         mark.ifPresent(from -> repeated.put(task, from));
@@ -87,7 +91,10 @@ public final class LogMarks {
         return List.copyOf(marks.values());
     }
 
-    /** What to ask again of tasks of which nothing was read: who wanted no old lines wants those since the first time. */
+    /**
+     * Returns the options for resuming tasks without a mark. A reader that requested no past lines now needs those
+     * written since its first request.
+     */
     public static LogOptions again(LogOptions first, Instant asked) {
         long since = TimeUnit.SECONDS.toNanos(asked.getEpochSecond()) + asked.getNano();
         return first.getTail() != 0

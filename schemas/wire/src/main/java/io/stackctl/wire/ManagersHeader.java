@@ -2,9 +2,11 @@ package io.stackctl.wire;
 
 import io.grpc.Metadata;
 
-/** The header of an answer to an operator's tool that says where the managers are: the one it knows may be gone next time. */
+/**
+ * The response header that gives the CLI the managers' addresses, in case the manager that it knows is down next time.
+ */
 public final class ManagersHeader {
-    /** HOST:PORT of each, with commas between. */
+    /** A comma-separated list of HOST:PORT. */
     public static final Metadata.Key<String> KEY =
             Metadata.Key.of("stackctl-managers", Metadata.ASCII_STRING_MARSHALLER);
 

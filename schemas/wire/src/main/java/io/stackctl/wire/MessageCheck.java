@@ -12,19 +12,19 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The rules of our proto files that protobuf itself does not check: no message holds an unknown field, and a single
- * message field without {@code optional} is present. Values of enums and cases of a oneof are checked where they are read.
+ * Enforces the rules of the proto files that protobuf does not check: a message has no unknown fields, and a singular
+ * message field without {@code optional} is present. Enum values and oneof cases are checked where they are read.
  *
- * <p>It looks at the message as it is sent: to ask a message for its fields by their names takes several times as long.
+ * <p>It scans the serialized message, because protobuf reflection is several times slower.
  */
 final class MessageCheck {
     private static final Map<Descriptor, Parts> PARTS = new ConcurrentHashMap<>();
 
     /**
-     * The fields of a kind of message.
+     * The fields of a message type.
      *
-     * @param byTag what stands before a field's value says its number and how the value is written
-     * @param required those that are always there
+     * @param byTag the fields by tag, which combines the field number and the wire type
+     * @param required the fields that must be present
      */
     private record Parts(Map<Integer, FieldDescriptor> byTag, List<FieldDescriptor> required) {
         static Parts of(Descriptor message) {
@@ -49,12 +49,12 @@ final class MessageCheck {
 
     private MessageCheck() {}
 
-    /** Checks the message and everything in it. */
+    /** Validates the message recursively. */
     static void check(Message message) throws DecodeException {
         try {
             check(message.getDescriptorForType(), message.toByteString().newCodedInput());
         } catch (IOException impossible) {
-            throw new IllegalStateException("a message that was just written cannot be read", impossible);
+            throw new IllegalStateException("cannot parse a message that was just serialized", impossible);
         }
     }
 

@@ -6,14 +6,15 @@ import io.grpc.stub.MetadataUtils;
 import java.util.Optional;
 
 /**
- * How many bytes a caller takes beside an answer: a status with its sentence, and what rides along with it. One byte more, and
- * the caller learns nothing but that HTTP/2 failed. So each says what it takes, and the other end keeps to it.
+ * Negotiates how many bytes of response metadata (the status, its message and the trailers) a caller accepts. If the
+ * limit is exceeded, the caller sees only an HTTP/2 error, so each caller announces its limit and the server stays
+ * within it.
  */
 public final class MetadataRoom {
-    /** What a caller takes that says nothing: gRPC's default, as tools, managers and agents of before had it. */
+    /** The limit of a caller that announces none: gRPC's default, which older CLIs, managers and agents use. */
     public static final int LEAST = 8 << 10;
 
-    /** What callers take now. */
+    /** The limit of current callers. */
     public static final int BYTES = 256 << 10;
 
     private static final Metadata.Key<String> KEY =
@@ -21,19 +22,19 @@ public final class MetadataRoom {
 
     private MetadataRoom() {}
 
-    /** For a channel that takes {@link #BYTES}. */
+    /** Returns an interceptor that announces {@link #BYTES}. */
     public static ClientInterceptor told() {
         var headers = new Metadata();
         headers.put(KEY, Integer.toString(BYTES));
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
-    /** For a call that is passed on: the answer is for its first caller. */
+    /** Copies the header to a forwarded call, whose response goes to the original caller. */
     public static void passOn(Metadata asked, Metadata passed) {
         Optional.ofNullable(asked.get(KEY)).ifPresent(said -> passed.put(KEY, said));
     }
 
-    /** What the caller of a call takes, by its headers. */
+    /** Returns the caller's limit from the request headers. */
     public static int of(Metadata headers) {
         var said = headers.get(KEY);
         try {

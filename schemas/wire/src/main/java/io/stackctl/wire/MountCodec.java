@@ -8,7 +8,7 @@ import io.stackctl.wire.proto.TmpfsMessage;
 import io.stackctl.wire.proto.VolumeDriverMessage;
 import io.stackctl.wire.proto.VolumeMessage;
 
-/** Mounts of a container. */
+/** Converts container mounts to and from messages. */
 final class MountCodec {
     private MountCodec() {}
 

@@ -3,13 +3,13 @@ package io.stackctl.wire;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
-/** Times as the protocols carry them: nanoseconds since 1970. */
+/** Converts times to and from the protocols' representation: nanoseconds since the Unix epoch. */
 public final class Nanos {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private Nanos() {}
 
-    /** The nearest that there is, for times beyond the year 2262 or before 1677. */
+    /** Clamps times after the year 2262 or before 1677 to the nearest representable value. */
     public static long of(Instant instant) {
         long seconds = TimeUnit.SECONDS.toNanos(instant.getEpochSecond());
         long sum = seconds + instant.getNano();

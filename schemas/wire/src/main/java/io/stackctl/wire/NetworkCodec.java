@@ -11,7 +11,7 @@ import io.stackctl.wire.proto.NetworkMessage;
 import io.stackctl.wire.proto.NodeRangeMessage;
 import io.stackctl.wire.proto.VxlanMessage;
 
-/** Networks. */
+/** Converts networks to and from messages. */
 public final class NetworkCodec {
     private NetworkCodec() {}
 

@@ -8,7 +8,7 @@ import io.stackctl.wire.proto.NetworkAttachmentMessage;
 import io.stackctl.wire.proto.NetworkSpecMessage;
 import io.stackctl.wire.proto.PoolMessage;
 
-/** Specs of networks, and of a service's place on them. */
+/** Converts network specs and network attachments to and from messages. */
 public final class NetworkSpecCodec {
     private NetworkSpecCodec() {}
 

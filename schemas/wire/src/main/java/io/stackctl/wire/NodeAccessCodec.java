@@ -7,9 +7,12 @@ import io.stackctl.wire.proto.DeviceMessage;
 import io.stackctl.wire.proto.NamespacesMessage;
 import io.stackctl.wire.proto.NodeAccessMessage;
 
-/** What a container has of its node. */
+/** Converts a container's access to its host, such as devices and namespaces, to and from messages. */
 final class NodeAccessCodec {
-    /** Of a container that has nothing; one compares with this, for Java makes the comparison of records when it first needs one. */
+    /**
+     * The message for no access. Callers compare messages instead of records, because Java links a record's equals
+     * method on first use, which is slow.
+     */
     static final NodeAccessMessage NONE = toMessage(NodeAccess.NONE);
 
     private NodeAccessCodec() {}

@@ -18,7 +18,7 @@ import io.stackctl.wire.proto.NodeRoleMessage;
 import io.stackctl.wire.proto.NodeStateMessage;
 import io.stackctl.wire.proto.NodeStatusMessage;
 
-/** Nodes, and what they say of themselves. */
+/** Converts nodes and their descriptions to and from messages. */
 public final class NodeCodec {
     private static final EnumTable<Node.Role, NodeRoleMessage> ROLE =
             EnumTable.of(Node.Role.class, NodeRoleMessage.class, "NODE_ROLE_");

@@ -3,7 +3,7 @@ package io.stackctl.wire;
 import io.stackctl.plan.ServiceOperations;
 import io.stackctl.wire.proto.ServiceOperationMessage;
 
-/** What users do to services by hand. */
+/** Converts manual service operations to and from messages. */
 public final class OperationCodec {
     private static final EnumTable<ServiceOperations.Operation, ServiceOperationMessage> OPERATION =
             EnumTable.of(ServiceOperations.Operation.class, ServiceOperationMessage.class, "SERVICE_OPERATION_");

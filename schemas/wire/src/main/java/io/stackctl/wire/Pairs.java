@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Labels, options and the like. Of two with one name the later counts, as protobuf has it for its maps. */
+/**
+ * Converts maps such as labels and options to and from lists of pairs. As in protobuf maps, the last pair with a name
+ * wins.
+ */
 public final class Pairs {
     private Pairs() {}
 

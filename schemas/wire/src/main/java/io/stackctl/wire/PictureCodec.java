@@ -28,13 +28,16 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The picture of a node, whole or as what changed. Contents of secrets and configs are added by the sender. */
+/**
+ * Converts a desired node state, in full or as a delta, to and from messages. The sender adds the contents of secrets
+ * and configs.
+ */
 public final class PictureCodec {
     private static final String KEY_SEPARATOR = "/";
 
     private PictureCodec() {}
 
-    /** A complete picture; the receiver lets go of what is not in it. */
+    /** Encodes a complete desired node state. The receiver discards everything that is not in it. */
     public static Assignments.Builder toMessage(NodePicture picture) {
         var nothing = new NodePicture(
                 Revision.ZERO, picture.node(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), List.of());
@@ -43,7 +46,7 @@ public final class PictureCodec {
                 .setRevision(picture.revision().value());
     }
 
-    /** What changed since the picture that was sent before. */
+    /** Encodes the changes since the previously sent state. */
     public static Assignments.Builder toMessage(PictureDelta delta) {
         var message = Assignments.newBuilder();
         delta.tasks().values().forEach(task -> message.addTasks(task(task)));
@@ -59,7 +62,9 @@ public final class PictureCodec {
         return message;
     }
 
-    /** The picture after a message, whatever it was before when the message is complete. */
+    /**
+     * Applies a message to the previous state and returns the result. A complete message replaces the previous state.
+     */
     public static NodePicture fromMessage(Assignments message, NodeId node, Optional<NodePicture> before)
             throws DecodeException {
         return Decoding.decode(message, checked -> {
@@ -113,7 +118,7 @@ public final class PictureCodec {
     private static TaskKey key(String text) throws DecodeException {
         int at = text.indexOf(KEY_SEPARATOR);
         if (at < 0) {
-            throw new DecodeException("a removed task is named by service and task, not by " + text);
+            throw new DecodeException("invalid key of a removed task, expected SERVICE/TASK: " + text);
         }
         return new TaskKey(new ServiceId(text.substring(0, at)), new TaskId(text.substring(at + 1)));
     }
@@ -157,13 +162,13 @@ public final class PictureCodec {
         return new AssignedFile(key(message.getKind(), message.getId()), FileCodec.read(message.getReference()));
     }
 
-    /** The key of a content as messages name it. */
+    /** Returns the key of a secret or config from its kind and ID in a message. */
     public static AssignedFile.ContentKey key(ContentKindMessage kind, String id) throws DecodeException {
         return switch (kind) {
             case CONTENT_KIND_SECRET -> new AssignedFile.ContentKey(AssignedFile.Kind.SECRET, id);
             case CONTENT_KIND_CONFIG -> new AssignedFile.ContentKey(AssignedFile.Kind.CONFIG, id);
             case CONTENT_KIND_UNSPECIFIED, UNRECOGNIZED ->
-                throw new DecodeException("a content is of an unknown kind: upgrade this node");
+                throw new DecodeException("unknown kind of secret or config: upgrade this node");
         };
     }
 
@@ -194,7 +199,7 @@ public final class PictureCodec {
                 new NetworkId(message.getId()),
                 NetworkSpecCodec.read(message.getSpec()),
                 Subnet.parse(message.getSubnet())
-                        .orElseThrow(() -> new DecodeException(message.getSubnet() + " is no subnet")),
+                        .orElseThrow(() -> new DecodeException(message.getSubnet() + " is not a valid subnet")),
                 address(message.getGateway()),
                 Decoding.when(
                         message.hasTunnel(),
@@ -205,6 +210,6 @@ public final class PictureCodec {
     }
 
     static Ipv4Address address(String text) throws DecodeException {
-        return Ipv4Address.parse(text).orElseThrow(() -> new DecodeException(text + " is no address"));
+        return Ipv4Address.parse(text).orElseThrow(() -> new DecodeException(text + " is not a valid IPv4 address"));
     }
 }

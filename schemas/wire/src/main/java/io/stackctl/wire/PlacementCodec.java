@@ -12,7 +12,7 @@ import io.stackctl.wire.proto.PlatformMessage;
 import io.stackctl.wire.proto.ReservationMessage;
 import io.stackctl.wire.proto.ResourcesMessage;
 
-/** Where tasks may run and what they take there. */
+/** Converts placement rules and resources to and from messages. */
 final class PlacementCodec {
     private static final EnumTable<Constraint.Operator, ConstraintOperatorMessage> OPERATOR =
             EnumTable.of(Constraint.Operator.class, ConstraintOperatorMessage.class, "CONSTRAINT_OPERATOR_");

@@ -25,7 +25,7 @@ import io.stackctl.wire.proto.WaitingMessage;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans, as far as clients see them: without the changes that carry them out. */
+/** Converts plans to and from messages for clients. The state changes that execute a plan are omitted. */
 public final class PlanCodec {
     private PlanCodec() {}
 
@@ -50,7 +50,7 @@ public final class PlanCodec {
         return message.build();
     }
 
-    /** The plan without its changes. */
+    /** Reads a plan, which has no state changes. */
     static StackPlan read(PlanMessage message) throws DecodeException {
         return new StackPlan(
                 message.getStack(),
@@ -114,7 +114,7 @@ public final class PlanCodec {
         };
     }
 
-    /** A step of a plan, of a deploy's answer, or of any other that tells what it did. */
+    /** Reads a step of a plan, or of a response that reports what a deploy or update did. */
     static PlanStep read(PlanStepMessage message) throws DecodeException {
         var subject = new Subject(kind(message.getKind()), message.getName(), message.getId());
         return switch (message.getAction()) {
@@ -133,7 +133,7 @@ public final class PlanCodec {
             case PLAN_ACTION_KEEP -> new PlanStep.Keep(subject, PlanStep.Keep.Reason.LEFT_FILE);
             case PLAN_ACTION_UNCHANGED -> new PlanStep.Keep(subject, PlanStep.Keep.Reason.UNCHANGED);
             case PLAN_ACTION_REMOVE -> new PlanStep.Remove(subject, message.getTasks(), PlanStep.Remove.Reason.PRUNED);
-            case PLAN_ACTION_UNSPECIFIED, UNRECOGNIZED -> throw DecodeException.fromNewerVersion("step of a plan");
+            case PLAN_ACTION_UNSPECIFIED, UNRECOGNIZED -> throw DecodeException.fromNewerVersion("an unknown plan step");
         };
     }
 
@@ -143,7 +143,7 @@ public final class PlanCodec {
                 return kind;
             }
         }
-        throw DecodeException.fromNewerVersion("kind of object " + text);
+        throw DecodeException.fromNewerVersion("the object kind " + text);
     }
 
     private static EffectMessage toMessage(Effect effect) {
@@ -180,7 +180,7 @@ public final class PlanCodec {
                         replaced.getParallelism(),
                         replaced.getForcedStopFirst());
             }
-            case EFFECT_NOT_SET -> throw DecodeException.fromNewerVersion("effect of a change");
+            case EFFECT_NOT_SET -> throw DecodeException.fromNewerVersion("an unknown effect of a change");
         };
     }
 

@@ -7,7 +7,7 @@ import io.stackctl.wire.proto.PortSpecMessage;
 import io.stackctl.wire.proto.PublishModeMessage;
 import io.stackctl.wire.proto.TransitPortMessage;
 
-/** Published ports. */
+/** Converts published ports to and from messages. */
 public final class PortCodec {
     static final EnumTable<PortSpec.Protocol, PortProtocolMessage> PROTOCOL =
             EnumTable.of(PortSpec.Protocol.class, PortProtocolMessage.class, "PORT_PROTOCOL_");

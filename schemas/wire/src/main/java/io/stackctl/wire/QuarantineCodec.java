@@ -7,7 +7,7 @@ import io.stackctl.cluster.Workload;
 import io.stackctl.wire.proto.QuarantineMessage;
 import io.stackctl.wire.proto.WorkloadMessage;
 
-/** Quarantines as messages. */
+/** Converts quarantines to and from messages. */
 public final class QuarantineCodec {
     private QuarantineCodec() {}
 

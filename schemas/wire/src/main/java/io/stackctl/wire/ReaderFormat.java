@@ -6,13 +6,17 @@ import io.grpc.stub.MetadataUtils;
 import java.util.Optional;
 
 /**
- * Which fields a client knows: those of the log's formats up to the one that it says. Managers leave out others.
+ * The request header in which a client announces the newest Raft log format that it knows. Managers omit newer fields
+ * from their responses.
  */
 public final class ReaderFormat {
-    /** Of clients that say nothing, as those of before. */
+    /** The format assumed for older clients, which send no header. */
     private static final int FIRST = 1;
 
-    /** What this program knows: {@link FieldFormats#newest}, written down, for working it out takes longer than many commands. */
+    /**
+     * The newest format that this build knows. It duplicates {@link FieldFormats#newest}, because computing that takes
+     * longer than many commands run.
+     */
     static final int NEWEST = 6;
 
     private static final Metadata.Key<String> KEY =
@@ -20,19 +24,19 @@ public final class ReaderFormat {
 
     private ReaderFormat() {}
 
-    /** For the channel of a client that knows what this program knows. */
+    /** Returns an interceptor that announces this build's newest format. */
     public static ClientInterceptor told() {
         var headers = new Metadata();
         headers.put(KEY, Integer.toString(NEWEST));
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
-    /** For a call that is passed on: the answer is for its first caller. */
+    /** Copies the header to a forwarded call, whose response goes to the original caller. */
     public static void passOn(Metadata asked, Metadata passed) {
         Optional.ofNullable(asked.get(KEY)).ifPresent(said -> passed.put(KEY, said));
     }
 
-    /** What the caller of a call knows, by its headers. */
+    /** Returns the caller's newest format from the request headers. */
     public static int of(Metadata headers) {
         var said = headers.get(KEY);
         return said != null && said.matches("[1-9]\\d{0,8}") ? Integer.parseInt(said) : FIRST;

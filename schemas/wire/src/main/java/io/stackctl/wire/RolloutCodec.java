@@ -8,7 +8,7 @@ import io.stackctl.wire.proto.RolloutMessage;
 import io.stackctl.wire.proto.RolloutOnFailureMessage;
 import io.stackctl.wire.proto.RolloutOrderMessage;
 
-/** How tasks are restarted and replaced. */
+/** Converts restart policies and rolling update settings to and from messages. */
 final class RolloutCodec {
     private static final EnumTable<Restart.Condition, RestartConditionMessage> CONDITION =
             EnumTable.of(Restart.Condition.class, RestartConditionMessage.class, "RESTART_CONDITION_");

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Times, addresses and bytes. */
+/** Converts times, addresses and bytes to and from messages. */
 final class Scalars {
     private static final int NANOS_PER_SECOND = 1_000_000_000;
 
@@ -45,10 +45,10 @@ final class Scalars {
         return Duration.ofSeconds(message.getSeconds(), nanos(message.getNanos()));
     }
 
-    /** One value has one form, so that equal records are equal bytes. */
+    /** Accepts only the canonical form, so that equal records serialize to equal bytes. */
     private static int nanos(int nanos) throws DecodeException {
         if (nanos < 0 || nanos >= NANOS_PER_SECOND) {
-            throw new DecodeException("a time has " + nanos + " nanoseconds beside its seconds");
+            throw new DecodeException("the nanoseconds of a time are out of range: " + nanos);
         }
         return nanos;
     }

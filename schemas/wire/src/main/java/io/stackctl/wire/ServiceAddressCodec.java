@@ -12,7 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What changed behind the services' own addresses. */
+/** Converts changes to the tasks behind virtual IPs to and from messages. */
 final class ServiceAddressCodec {
     private ServiceAddressCodec() {}
 

@@ -19,7 +19,7 @@ import io.stackctl.wire.proto.SettledMessage;
 import io.stackctl.wire.proto.TaskAddressMessage;
 import java.util.TreeMap;
 
-/** Services and where their rollouts stand. */
+/** Converts services and their rollout progress to and from messages. */
 public final class ServiceCodec {
     private static final EnumTable<Progress.Direction, ProgressDirectionMessage> DIRECTION =
             EnumTable.of(Progress.Direction.class, ProgressDirectionMessage.class, "PROGRESS_DIRECTION_");

@@ -6,7 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.wire.proto.ClusterSettingsMessage;
 import io.stackctl.wire.proto.RemovedNodeMessage;
 
-/** Settings of the whole cluster. */
+/** Converts cluster settings to and from messages. */
 public final class SettingsCodec {
     private SettingsCodec() {}
 

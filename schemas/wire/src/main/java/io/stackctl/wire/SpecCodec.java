@@ -23,7 +23,7 @@ import io.stackctl.wire.proto.ScheduleOverlapMessage;
 import io.stackctl.wire.proto.ServiceSpecMessage;
 import io.stackctl.wire.proto.StackSpecMessage;
 
-/** Specs of stacks and services. */
+/** Converts stack and service specs to and from messages. */
 public final class SpecCodec {
     private static final EnumTable<EndpointMode, EndpointModeMessage> ENDPOINT_MODE =
             EnumTable.of(EndpointMode.class, EndpointModeMessage.class, "ENDPOINT_MODE_");

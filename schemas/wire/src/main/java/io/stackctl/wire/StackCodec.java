@@ -17,7 +17,7 @@ import io.stackctl.wire.proto.StackRevisionMessage;
 import io.stackctl.wire.proto.StackServiceMessage;
 import java.util.Optional;
 
-/** Stacks and their revisions. */
+/** Converts stacks and their revisions to and from messages. */
 public final class StackCodec {
     private static final EnumTable<StackRevision.Result, StackResultMessage> RESULT =
             EnumTable.of(StackRevision.Result.class, StackResultMessage.class, "STACK_RESULT_");
@@ -117,7 +117,7 @@ public final class StackCodec {
         return onFailure.map(ON_FAILURE::toMessage).orElse(StackOnFailureMessage.STACK_ON_FAILURE_UNSPECIFIED);
     }
 
-    /** Empty when the user did not say. */
+    /** Returns empty if the user specified no failure action. */
     public static Optional<StackRevision.OnFailure> onFailure(StackOnFailureMessage message) throws DecodeException {
         return message == StackOnFailureMessage.STACK_ON_FAILURE_UNSPECIFIED
                 ? Optional.empty()

@@ -2,18 +2,23 @@ package io.stackctl.wire;
 
 import io.grpc.Metadata;
 
-/** Headers of calls that are content with what one manager knows, and of their answers, which say how old that is. */
+/**
+ * The headers with which a request accepts a stale read from a single manager, and with which the response reports its
+ * age.
+ */
 public final class StaleRead {
-    /** Of a call: whoever is asked answers by itself, also without a majority. Any value. */
+    /** Request header, with any value: the receiving manager responds from its own state, even without a quorum. */
     public static final Metadata.Key<String> ASKED = key("stackctl-stale");
 
-    /** Of an answer: milliseconds since the manager was last sure that it knows what the cluster knows; empty for never. */
+    /**
+     * Response header: milliseconds since the manager last confirmed that its state was current; empty if it never has.
+     */
     public static final Metadata.Key<String> AGE_MILLIS = key("stackctl-stale-age");
 
-    /** Of an answer: the revision of what was read. */
+    /** Response header: the revision that was read. */
     public static final Metadata.Key<String> REVISION = key("stackctl-stale-revision");
 
-    /** Of an answer: the id of the manager that answered. */
+    /** Response header: the ID of the manager that responded. */
     public static final Metadata.Key<String> MANAGER = key("stackctl-stale-manager");
 
     private StaleRead() {}

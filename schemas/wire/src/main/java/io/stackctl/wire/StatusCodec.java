@@ -6,7 +6,7 @@ import io.stackctl.wire.proto.HostPortMessage;
 import io.stackctl.wire.proto.PhaseMessage;
 import io.stackctl.wire.proto.StatusMessage;
 
-/** What agents report of a task. */
+/** Converts the task statuses that agents report to and from messages. */
 public final class StatusCodec {
     private static final EnumTable<Phase, PhaseMessage> PHASE = EnumTable.of(Phase.class, PhaseMessage.class, "PHASE_");
 

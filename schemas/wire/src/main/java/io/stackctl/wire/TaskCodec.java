@@ -24,7 +24,7 @@ import io.stackctl.wire.proto.SlotMessage;
 import io.stackctl.wire.proto.TaskAddressMessage;
 import io.stackctl.wire.proto.TaskMessage;
 
-/** Tasks. */
+/** Converts tasks to and from messages. */
 public final class TaskCodec {
     static final EnumTable<Desired, DesiredMessage> DESIRED =
             EnumTable.of(Desired.class, DesiredMessage.class, "DESIRED_");
@@ -138,7 +138,7 @@ public final class TaskCodec {
                         Scalars.fromMessage(message.getDraining().getUntil()),
                         DESIRED.fromMessage(message.getDraining().getEnd()));
             case OUT -> Serving.OUT;
-            case SERVING_NOT_SET -> throw DecodeException.fromNewerVersion("a task's serving of an unknown kind");
+            case SERVING_NOT_SET -> throw DecodeException.fromNewerVersion("a task's serving state of an unknown kind");
         };
     }
 

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.wire.proto.TransactionMessage;
 
-/** Transactions: what one entry of the log holds. */
+/** Converts transactions, the contents of Raft log entries, to and from messages. */
 public final class TransactionCodec {
     private TransactionCodec() {}
 

@@ -8,7 +8,7 @@ import io.stackctl.wire.proto.ExternalAuthorityMessage;
 import io.stackctl.wire.proto.RotationMessage;
 import io.stackctl.wire.proto.TrustMessage;
 
-/** The root of a cluster's certificates and the secrets of its join tokens, as the log keeps them. */
+/** Converts the cluster's root certificate and join token secrets to and from their Raft log messages. */
 public final class TrustCodec {
     private TrustCodec() {}
 

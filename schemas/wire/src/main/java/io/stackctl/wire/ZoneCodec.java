@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The names of networks, whole or as what changed. */
+/** Converts the DNS zones of networks, in full or as a delta, to and from messages. */
 final class ZoneCodec {
     private ZoneCodec() {}
 

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A deploy as a test suite in JUnit's XML: one case for each service. */
+/** A deploy as a JUnit XML test suite, with one test case per service. */
 public record JUnitReport(String stack, Duration took, List<Case> cases) {
     /**
-     * One service.
+     * The test case of one service.
      *
-     * @param problem why it is not as the file wants it; empty if it is
-     * @param lines what belongs to the problem: output of a probe, the end of a log
+     * @param problem why the service does not match the compose file; empty if it does
+     * @param lines details of the problem, such as health check output or the tail of a log
      */
     public record Case(String name, Optional<String> problem, List<String> lines) {
         public Case {
@@ -49,13 +49,13 @@ public record JUnitReport(String stack, Duration took, List<Case> cases) {
         }
         var problem = text(each.problem().get());
         xml.append(">\n      <failure message=\"").append(problem).append("\">");
-        // GitLab shows the text alone.
+        // GitLab shows only the element's text.
         xml.append(problem);
         each.lines().forEach(line -> xml.append("&#10;").append(text(line)));
         xml.append("</failure>\n    </testcase>\n");
     }
 
-    /** XML 1.0 has no place for most control characters, however they are written. */
+    /** Escapes text. XML 1.0 forbids most control characters, even as character references. */
     private static String text(String raw) {
         var clean = new StringBuilder();
         raw.codePoints().forEach(code -> {

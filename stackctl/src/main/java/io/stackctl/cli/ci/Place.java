@@ -1,4 +1,4 @@
 package io.stackctl.cli.ci;
 
-/** Where in a file something stands. {@code file}: as the user named it; lines and columns are counted from 1. */
+/** A location in a file. {@code file} is the name as the user specified it; lines and columns start at 1. */
 public record Place(String file, int line, int column) {}

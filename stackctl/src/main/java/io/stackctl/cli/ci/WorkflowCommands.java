@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Lines that a GitHub runner takes for commands. What containers wrote is put between two that switch commands off, so
- * that a log cannot give any. Source: GitHub's reference of workflow commands.
+ * Writes GitHub Actions workflow commands, as described in GitHub's reference. Command processing is switched off
+ * around container output, so that a log cannot inject commands.
  */
 public final class WorkflowCommands {
     private static final String VARIABLE = "GITHUB_ACTIONS";
@@ -22,14 +22,14 @@ public final class WorkflowCommands {
     private final Optional<Path> workspace;
     private final Supplier<String> tokens;
 
-    /** {@code tokens}: makes words that nobody can guess. */
+    /** {@code tokens} generates unguessable tokens. */
     public WorkflowCommands(PrintStream out, Map<String, String> environment, Supplier<String> tokens) {
         this.out = out;
         this.workspace = Optional.ofNullable(environment.get(WORKSPACE)).map(Path::of);
         this.tokens = tokens;
     }
 
-    /** Whether a runner reads along. */
+    /** Returns whether the CLI is running in GitHub Actions. */
     public static boolean wanted(Map<String, String> environment) {
         return "true".equals(environment.get(VARIABLE));
     }
@@ -42,7 +42,7 @@ public final class WorkflowCommands {
         write("::endgroup::");
     }
 
-    /** An annotation. {@code level}: {@code error} or {@code warning}. */
+    /** Writes an annotation. {@code level} is {@code error} or {@code warning}. */
     public void annotate(String level, Optional<Place> place, String title, String message) {
         var at = place.map(found -> "file=" + property(file(found.file())) + ",line=" + found.line() + ",col="
                         + found.column() + ",")
@@ -50,7 +50,7 @@ public final class WorkflowCommands {
         write("::" + level + " " + at + "title=" + property(title) + "::" + data(message));
     }
 
-    /** Lines that are shown as they are, whatever they hold. */
+    /** Writes lines that the runner displays without interpreting them. */
     public void verbatim(List<String> lines) {
         var token = tokens.get();
         write("::stop-commands::" + token);
@@ -58,12 +58,12 @@ public final class WorkflowCommands {
         write("::" + token + "::");
     }
 
-    /** As bytes, because the stream escapes runner commands in text. */
+    /** Writes bytes, because the stream escapes runner commands in text. */
     private void write(String line) {
         out.writeBytes((TerminalText.escapeControls(line) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** As the runner knows it: from the root of the work tree. */
+    /** Returns the path relative to the workspace root, as the runner expects. */
     private String file(String name) {
         try {
             var path = Path.of(name).toAbsolutePath().normalize();

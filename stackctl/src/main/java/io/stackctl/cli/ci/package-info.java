@@ -1,6 +1,6 @@
 /**
- * What pipelines read beside exit codes: {@link io.stackctl.cli.ci.WorkflowCommands} of GitHub's runners, and
- * {@link io.stackctl.cli.ci.JUnitReport}. Knows neither commands nor clusters.
+ * Output for CI pipelines beyond exit codes: {@link io.stackctl.cli.ci.WorkflowCommands} for GitHub Actions, and {@link
+ * io.stackctl.cli.ci.JUnitReport}. This package does not depend on commands or clusters.
  */
 @NullMarked
 package io.stackctl.cli.ci;

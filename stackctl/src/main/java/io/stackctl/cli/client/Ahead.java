@@ -5,8 +5,9 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /**
- * What a command needs next, made while it is about something else: a machine mostly has a second core. Java can lock up where two threads begin
- * with classes that need each other, so the two must need little of each other.
+ * Prepares a value on a background thread while the command does other work, since most hosts have a second core. The
+ * JVM can deadlock when two threads initialize classes that depend on each other, so the two threads must share few
+ * classes.
  */
 public final class Ahead<T> {
     private final FutureTask<T> task;
@@ -15,7 +16,7 @@ public final class Ahead<T> {
         this.task = task;
     }
 
-    /** {@code work} fails only if the program is wrong. */
+    /** Starts {@code work}, which must throw only in case of a bug. */
     static <T> Ahead<T> begin(Supplier<T> work) {
         var task = new FutureTask<>(work::get);
         Thread.ofPlatform().daemon().name("ahead").start(task);

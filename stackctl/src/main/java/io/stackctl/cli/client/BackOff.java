@@ -3,17 +3,17 @@ package io.stackctl.cli.client;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Waits between tries, each twice as long as the one before, until a bound is reached. */
+/** Exponential backoff between attempts, within a time limit. */
 final class BackOff {
     private final long end;
     private Duration next = Limits.FIRST_BACK_OFF;
 
-    /** Starts counting now. */
+    /** Starts the time limit now. */
     BackOff(Duration bound) {
         this.end = System.nanoTime() + bound.toNanos();
     }
 
-    /** Waits; false, at once, when the bound would be passed. */
+    /** Sleeps before the next attempt. Returns false immediately if that would exceed the time limit. */
     boolean pause() throws InterruptedException {
         if (System.nanoTime() + next.toNanos() - end > 0) {
             return false;

@@ -6,7 +6,7 @@ import io.stackctl.wire.proto.BackupPart;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A backup as it comes. */
+/** Streams a backup from a manager. */
 public final class BackupFeed implements AutoCloseable {
     private final BlockingClientCall<?, BackupPart> call;
 
@@ -14,13 +14,13 @@ public final class BackupFeed implements AutoCloseable {
         this.call = call;
     }
 
-    /** What it holds; asked once, before the content. */
+    /** Returns the backup's label. Call it once, before reading the content. */
     public DisasterClient.Label label() throws ClusterException, InterruptedException {
         try {
             var first = call.read();
             if (first == null || !first.hasLabel()) {
                 throw new ClusterException(
-                        ClusterException.Reason.OTHER, "the manager does not say what the backup holds");
+                        ClusterException.Reason.OTHER, "the manager did not send the description of the backup's contents");
             }
             return DisasterClient.label(first.getLabel());
         } catch (StatusException failure) {
@@ -29,10 +29,10 @@ public final class BackupFeed implements AutoCloseable {
     }
 
     /**
-     * Writes all of it; when this returns, it is whole.
+     * Writes the backup, which is complete when this method returns.
      *
-     * @return its bytes
-     * @throws IOException it cannot be written
+     * @return the number of bytes written
+     * @throws IOException if the output cannot be written
      */
     public long writeTo(OutputStream output) throws ClusterException, IOException, InterruptedException {
         long written = 0;
@@ -49,6 +49,6 @@ public final class BackupFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        call.cancel("no longer of interest", null);
+        call.cancel("cancelled by the client", null);
     }
 }

@@ -5,19 +5,19 @@ import io.grpc.StatusRuntimeException;
 import io.stackctl.cli.client.ClusterException.Reason;
 import io.stackctl.wire.DecodeException;
 
-/** Makes calls, again where that is safe, and turns what they throw into {@link ClusterException}. */
+/** Makes gRPC calls, retries them where that is safe, and converts their failures to {@link ClusterException}. */
 final class Calls {
     private static final String NOT_UNDERSTOOD =
-            "the daemon's answer is not understood, it may be newer than this tool: ";
+            "cannot decode the daemon's response; the daemon may be newer than this CLI: ";
 
     private Calls() {}
 
-    /** A call that may be made again: it only reads, or carries a request id. */
+    /** A call that is safe to retry because it only reads or carries a request ID. */
     interface Call<T> {
         T make() throws DecodeException;
     }
 
-    /** Tries for {@link Limits#RETRY} as long as there is no leader or the outcome is not known. */
+    /** Retries for up to {@link Limits#RETRY} while there is no leader or the outcome is unknown. */
     static <T> T retried(Call<T> call) throws ClusterException, InterruptedException {
         var backOff = new BackOff(Limits.RETRY);
         while (true) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** What commands ask about the certificates of tools; rules for calls as with {@link ClusterClient}. */
+/** Issues, lists and revokes client certificates. Calls behave as in {@link ClusterClient}. */
 public final class CertificateClient {
     private final Channel channel;
 
@@ -26,9 +26,9 @@ public final class CertificateClient {
         this.channel = channel;
     }
 
-    /** A certificate with its key, as the text of one file. */
+    /** An issued certificate and its key, as the text of one file. */
     public record Issued(Trust.Client client, String cluster, String text) {
-        /** The same as Docker's tools read it. */
+        /** Splits the certificate into the files that Docker clients read. */
         public DockerFiles dockerFiles() {
             var certificate = new StringBuilder();
             var key = new StringBuilder();
@@ -41,23 +41,23 @@ public final class CertificateClient {
             return new DockerFiles(certificate.toString(), key.toString(), roots.toString());
         }
 
-        /** The key is a secret. */
+        /** Omits the secret key. */
         @Override
         public String toString() {
             return "Issued[" + client + "]";
         }
     }
 
-    /** What {@code cert.pem}, {@code key.pem} and {@code ca.pem} hold. */
+    /** The contents of {@code cert.pem}, {@code key.pem} and {@code ca.pem}. */
     public record DockerFiles(String certificate, String key, String roots) {
-        /** The key is a secret. */
+        /** Omits the secret key. */
         @Override
         public String toString() {
             return "DockerFiles[]";
         }
     }
 
-    /** A certificate that is wanted for a key that is made here, and that nobody else sees. */
+    /** A request for a certificate. Its key is generated locally and never sent. */
     public record Wish(String name, Duration life, ClientKey key) {
         public Wish(String name, Duration life) {
             this(name, life, ClientKey.create());
@@ -74,9 +74,7 @@ public final class CertificateClient {
 
         Issued issued(IssueClientCertificateReply reply) throws DecodeException {
             var client = TrustCodec.client(reply.getClient());
-            var heading = "Client certificate " + client.name() + " (" + client.id() + ") of swarm "
-                    + reply.getClusterId() + ", until " + client.expires()
-                    + ". Whoever has this file has the swarm: keep it like a key of root.";
+            var heading = "Client certificate " + client.name() + " (" + client.id() + ") of swarm " + reply.getClusterId() + ", valid until " + client.expires() + ". This file grants full control of the swarm: protect it like a root SSH key.";
             return new Issued(
                     client,
                     reply.getClusterId(),
@@ -93,7 +91,7 @@ public final class CertificateClient {
         return Calls.retried(() -> wish.issued(control().issueClientCertificate(request)));
     }
 
-    /** Those that hold. */
+    /** Lists the valid certificates. */
     public List<Trust.Client> list() throws ClusterException, InterruptedException {
         return Calls.retried(() -> read(control()
                 .listClientCertificates(ListClientCertificatesRequest.getDefaultInstance())
@@ -108,7 +106,7 @@ public final class CertificateClient {
         return List.copyOf(clients);
     }
 
-    /** One answer for each name. */
+    /** Returns one result per name. */
     public List<Responses.RemovedContent> revoke(List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()

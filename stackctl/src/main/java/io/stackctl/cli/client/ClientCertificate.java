@@ -22,8 +22,8 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 
 /**
- * With what the tool speaks to managers over the network, as one file holds it: the certificate and what leads to its root,
- * the key, then the roots that managers are believed by. All in PEM.
+ * The credentials with which the CLI connects to managers over TCP. One PEM file holds the certificate chain, the
+ * private key, and the root certificates for verifying managers, in that order.
  */
 public final class ClientCertificate {
     private static final String UNIT = "swarm-client";
@@ -39,26 +39,26 @@ public final class ClientCertificate {
     }
 
     /**
-     * What was issued for a key, as the text of such a file.
+     * Builds the text of a client certificate file.
      *
-     * @param heading for people, without line breaks
+     * @param heading a human-readable comment, without line breaks
      */
     static String text(String heading, ClientKey key, String chain, String roots) {
         return "# " + heading + "\n" + chain + key.privateKey() + roots;
     }
 
-    /** Reads a file; refuses whatever does not work with a sentence that names it. */
+    /** Reads a client certificate file. Every error message names the file. */
     public static ClientCertificate read(Path file) throws ClusterException {
         try (var in = Files.newInputStream(file)) {
             return parse(new String(in.readNBytes(Limits.CERTIFICATE_BYTES), StandardCharsets.UTF_8), file.toString());
         } catch (NoSuchFileException none) {
-            throw refused("there is no client certificate at " + file);
+            throw refused("client certificate file " + file + " does not exist");
         } catch (IOException failure) {
             throw refused("cannot read the client certificate " + file + ": " + failure.getMessage());
         }
     }
 
-    /** {@code where}: for messages. */
+    /** Parses the text of a file. {@code where} names the source in error messages. */
     public static ClientCertificate parse(String text, String where) throws ClusterException {
         var chain = new ArrayList<X509Certificate>();
         var roots = new ArrayList<X509Certificate>();
@@ -73,21 +73,19 @@ public final class ClientCertificate {
                     case PemBlock.KEY ->
                         key = Optional.of(
                                 KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(block.bytes())));
-                    default -> throw refused(where + " is not a client certificate: it holds a " + block.label());
+                    default -> throw refused(where + " is not a client certificate: it contains a PEM block of type " + block.label());
                 }
             }
         } catch (GeneralSecurityException | IllegalArgumentException damaged) {
-            throw refused(where + " is damaged: " + damaged.getMessage());
+            throw refused(where + " is corrupt: " + damaged.getMessage());
         }
         if (key.isEmpty() || chain.isEmpty() || roots.isEmpty()) {
             throw refused(
-                    where + " is not a client certificate: it must hold a certificate, its key, and the root of the"
-                            + " swarm, as stackctl swarm client create writes them");
+                    where + " is not a client certificate: it must contain a certificate, its key and the swarm's root " + "certificate, as written by stackctl swarm client create");
         }
         var read = new ClientCertificate(key.get(), chain, roots);
         if (!read.part("OU").equals(UNIT)) {
-            throw refused(where + " holds a certificate of something else than a client: "
-                    + chain.getFirst().getSubjectX500Principal().getName());
+            throw refused(where + " contains a certificate that was not issued to a client: " + chain.getFirst().getSubjectX500Principal().getName());
         }
         return read;
     }
@@ -96,12 +94,12 @@ public final class ClientCertificate {
         return new ClusterException(Reason.REFUSED, sentence);
     }
 
-    /** By which managers know it, and it is revoked. */
+    /** The ID by which managers identify and revoke the certificate. */
     public String id() {
         return part("CN");
     }
 
-    /** The cluster that it is of. */
+    /** The ID of the cluster that issued the certificate. */
     public String cluster() {
         return part("O");
     }
@@ -110,12 +108,10 @@ public final class ClientCertificate {
         return chain.getFirst().getNotAfter().toInstant();
     }
 
-    /** Refuses one that has ended. */
+    /** Throws if the certificate has expired. */
     void checkHolds(String where, Instant now) throws ClusterException {
         if (!now.isBefore(expires())) {
-            throw refused("the client certificate " + where + " expired at " + expires() + "; the clock of this machine"
-                    + " says " + now.truncatedTo(java.time.temporal.ChronoUnit.SECONDS)
-                    + ". Make another with: stackctl swarm client create");
+            throw refused("the client certificate " + where + " expired at " + expires() + "; this host's clock reads " + now.truncatedTo(java.time.temporal.ChronoUnit.SECONDS) + ". Create a new certificate with: stackctl swarm client create");
         }
     }
 
@@ -135,7 +131,7 @@ public final class ClientCertificate {
         return part(chain.getFirst(), type);
     }
 
-    /** Empty when the subject has no such part. */
+    /** Returns an attribute of the subject, or an empty string if it has none of that type. */
     static String part(X509Certificate certificate, String type) {
         try {
             return new LdapName(certificate.getSubjectX500Principal().getName())
@@ -145,11 +141,11 @@ public final class ClientCertificate {
                             .findFirst()
                             .orElse("");
         } catch (InvalidNameException impossible) {
-            throw new IllegalStateException("a name that was read can be read again", impossible);
+            throw new IllegalStateException("cannot parse the subject of an already parsed certificate", impossible);
         }
     }
 
-    /** Without the key. */
+    /** Omits the secret key. */
     @Override
     public String toString() {
         return "ClientCertificate[" + id() + ", until " + expires() + "]";

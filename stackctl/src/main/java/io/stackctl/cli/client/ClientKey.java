@@ -10,9 +10,10 @@ import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 
 /*
- * A signing request is a dozen fields of DER, and the tool starts quicker without a library for them. RFC 2986, section 4.
+ * A signing request (RFC 2986, section 4) has only a dozen DER fields, and the CLI starts faster without a library for
+ * them.
  */
-/** A key that is made here and stays here, and the request for a certificate of it. */
+/** A locally generated key that never leaves this host, and its certificate signing request. */
 public final class ClientKey {
     private static final int INTEGER = 0x02;
     private static final int BIT_STRING = 0x03;
@@ -23,9 +24,9 @@ public final class ClientKey {
     private static final int NO_ATTRIBUTES = 0xa0;
     private static final int ONE_BYTE_LENGTH = 0x80;
 
-    /** 2.5.4.3, */
+    /** OID 2.5.4.3. */
     private static final byte[] COMMON_NAME = {0x55, 0x04, 0x03};
-    /** and 1.2.840.10045.4.3.2. */
+    /** OID 1.2.840.10045.4.3.2. */
     private static final byte[] ECDSA_WITH_SHA256 = {0x2a, (byte) 0x86, 0x48, (byte) 0xce, 0x3d, 0x04, 0x03, 0x02};
 
     private final KeyPair keys;
@@ -40,11 +41,11 @@ public final class ClientKey {
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             return new ClientKey(generator.generateKeyPair());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has P-256", e);
+            throw new IllegalStateException("the JDK does not support P-256", e);
         }
     }
 
-    /** PKCS #10. Its subject says nothing: the authority decides whom the certificate names. */
+    /** Returns the PKCS #10 request. Its subject is a placeholder, because the CA chooses the certificate's subject. */
     byte[] request() {
         var algorithm = der(SEQUENCE, der(OBJECT_IDENTIFIER, ECDSA_WITH_SHA256));
         var name = der(
@@ -63,16 +64,19 @@ public final class ClientKey {
             signature.update(asked);
             return der(SEQUENCE, asked, algorithm, der(BIT_STRING, new byte[1], signature.sign()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK signs with ECDSA", e);
+            throw new IllegalStateException("the JDK cannot sign with ECDSA", e);
         }
     }
 
-    /** PKCS #8 as PEM. */
+    /** Returns the private key as PKCS #8 in PEM format. */
     String privateKey() {
         return PemBlock.write(PemBlock.KEY, keys.getPrivate().getEncoded());
     }
 
-    /** What is short enough here has a length of one byte, or of one that counts the bytes, and those. */
+    /**
+     * Encodes a DER value. Values here are short, so the length is either one byte, or a count byte followed by one or
+     * two bytes.
+     */
     private static byte[] der(int tag, byte[]... parts) {
         int length = 0;
         for (var part : parts) {

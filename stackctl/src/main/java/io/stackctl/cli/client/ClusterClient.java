@@ -31,14 +31,14 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * A manager, as commands see it. Calls have a deadline, and are made again with the same request id while the cluster
- * has no leader. Each throws {@link ClusterException} with a sentence for the user.
+ * The commands' client for a manager. Calls have a deadline and are retried with the same request ID while the cluster
+ * has no leader. Failures throw {@link ClusterException} with a message for the user.
  */
 public final class ClusterClient implements AutoCloseable {
     private final ManagedChannel connection;
-    /** The connection, with what is done to each call on it. */
+    /** The connection with its interceptors applied. */
     private final Channel channel;
-    /** Ends what the connection goes through. */
+    /** Releases the connection's underlying resources. */
     private final Runnable onClose;
 
     private ClusterClient(ManagedChannel connection, Channel channel, Runnable onClose) {
@@ -47,7 +47,7 @@ public final class ClusterClient implements AutoCloseable {
         this.onClose = onClose;
     }
 
-    /** Connects to a daemon, or says at once why that cannot be. */
+    /** Connects to a daemon, or fails immediately with the reason. */
     public static ClusterClient connect(HostAddress host) throws ClusterException, InterruptedException {
         return switch (host) {
             case HostAddress.Unix here -> {
@@ -70,9 +70,7 @@ public final class ClusterClient implements AutoCloseable {
                 var file = there.certificate()
                         .orElseThrow(() -> new ClusterException(
                                 ClusterException.Reason.REFUSED,
-                                there + " needs a client certificate: name its file with --certificate or"
-                                        + " $STACKCTL_CERTIFICATE. An operator makes one with: stackctl swarm client"
-                                        + " create"));
+                                there + " requires a client certificate: specify its file with --certificate or " + "$STACKCTL_CERTIFICATE. An operator can create one with: stackctl swarm client create"));
                 var own = ClientCertificate.read(file);
                 own.checkHolds(file.toString(), Instant.now());
                 var first = FirstToReply.of(ManagerFile.candidates(there), TcpConnection::probe);
@@ -86,24 +84,25 @@ public final class ClusterClient implements AutoCloseable {
         };
     }
 
-    /** Over a channel of the caller's choice; the client closes it. */
+    /** Returns a client that uses {@code channel} and closes it when the client is closed. */
     public static ClusterClient over(ManagedChannel channel) {
         return new ClusterClient(channel, channel, () -> {});
     }
 
     /**
-     * The same, content with what the manager knows that is asked, which may be old; closing either closes both.
+     * Returns a client that accepts possibly stale responses from the queried manager. Closing either client closes
+     * both.
      *
-     * @param told hears once how old it is
+     * @param told receives one notice of how old the data is
      */
     public ClusterClient stale(Consumer<String> told) {
         return new ClusterClient(connection, ClientInterceptors.intercept(connection, new StaleReads(told)), onClose);
     }
 
     /**
-     * The same, for somebody who waits for its answers; closing either closes both.
+     * Returns a client that reports why a call is taking long. Closing either client closes both.
      *
-     * @param told hears when the managers decide nothing, and why
+     * @param told receives a notice, with the reason, when the managers cannot make progress
      */
     public ClusterClient telling(Consumer<String> told) {
         return new ClusterClient(
@@ -111,12 +110,13 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Takes the lock of stacks, and with it the right to write them.
+     * Acquires the lock that is required to change the given stacks.
      *
-     * @param purpose what for, in a word that others read
-     * @param limit how long to wait for it
-     * @param waiting hears who is in the way
-     * @throws ClusterException with {@link ClusterException.Reason#LOCKED} when somebody else has it for too long
+     * @param purpose one word that tells other users why the lock is held
+     * @param limit how long to wait for the lock
+     * @param waiting receives the current holder while waiting
+     * @throws ClusterException with {@link ClusterException.Reason#LOCKED} if another client holds the lock for longer
+     *     than {@code limit}
      */
     public StackLock lock(List<String> stacks, String who, String purpose, Duration limit, Consumer<LockHolder> waiting)
             throws ClusterException, InterruptedException {
@@ -140,7 +140,7 @@ public final class ClusterClient implements AutoCloseable {
         });
     }
 
-    /** What {@link #deploy} would do with the same. */
+    /** Returns what {@link #deploy} would do with the same request. */
     public Responses.Preview plan(Requests.Deploy deploy) throws ClusterException, InterruptedException {
         var request = RequestMessages.deploy(newRequestId(), deploy).toBuilder()
                 .setTakesWarnings(true)
@@ -149,7 +149,9 @@ public final class ClusterClient implements AutoCloseable {
                 () -> ResponseMessages.preview(control(Limits.DEPLOY_CALL).planStack(request)));
     }
 
-    /** Takes a stack back. {@code to}: a revision that is kept, or 0 for the newest before that settled. */
+    /**
+     * Rolls back a stack. {@code to} is a retained revision, or 0 for the most recent earlier revision that converged.
+     */
     public Responses.Deployed rollback(
             String stack, long to, String author, String message, boolean allowPending, StackLock lock)
             throws ClusterException, InterruptedException {
@@ -179,7 +181,7 @@ public final class ClusterClient implements AutoCloseable {
                 () -> ResponseMessages.service(control(Limits.DEPLOY_CALL).createService(request)));
     }
 
-    /** {@code basedOn}: as it was when its spec was edited. */
+    /** Updates a service. {@code basedOn} is the service as it was when its spec was edited. */
     public Responses.ServiceChanged updateService(Service basedOn, Requests.Service service)
             throws ClusterException, InterruptedException {
         var request = RequestMessages.update(newRequestId(), basedOn, service);
@@ -187,7 +189,7 @@ public final class ClusterClient implements AutoCloseable {
                 () -> ResponseMessages.service(control(Limits.DEPLOY_CALL).updateService(request)));
     }
 
-    /** To the spec before. */
+    /** Rolls a service back to its previous spec. */
     public Responses.ServiceChanged rollbackService(String nameOrId) throws ClusterException, InterruptedException {
         var request = RollbackServiceRequest.newBuilder()
                 .setRequestId(newRequestId())
@@ -196,7 +198,7 @@ public final class ClusterClient implements AutoCloseable {
         return Calls.retried(() -> ResponseMessages.service(control(Limits.CALL).rollbackService(request)));
     }
 
-    /** One answer for each name. */
+    /** Returns one result per name. */
     public List<Responses.RemovedContent> removeServices(List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = removal(namesOrIds);
@@ -204,14 +206,16 @@ public final class ClusterClient implements AutoCloseable {
                 Calls.retried(() -> control(Limits.CALL).removeServices(request)));
     }
 
-    /** Follows one service, by its id, until the feed is closed. */
+    /** Watches one service, by ID, until the feed is closed. */
     public StackFeed watchService(String id, String name) {
         return new StackFeed(
                 ControlGrpc.newBlockingV2Stub(channel),
                 WatchStackRequest.newBuilder().setName(name).setServiceId(id).build());
     }
 
-    /** Follows a stack until the feed is closed. {@code includeRemoving}: to the end of a removal. */
+    /**
+     * Watches a stack until the feed is closed. With {@code includeRemoving}, the feed follows a removal to its end.
+     */
     public StackFeed watch(String stack, boolean includeRemoving) {
         return new StackFeed(
                 ControlGrpc.newBlockingV2Stub(channel),
@@ -226,7 +230,10 @@ public final class ClusterClient implements AutoCloseable {
                 () -> ResponseMessages.stacks(control(Limits.CALL).listStacks(ListStacksRequest.getDefaultInstance())));
     }
 
-    /** Lists services of a stack, or of all when it is empty; {@code namesOrIds} narrow the list when there are any. */
+    /**
+     * Lists the services of a stack, or all services if {@code stack} is empty. A non-empty {@code namesOrIds} filters
+     * the list.
+     */
     public Responses.Services services(Optional<String> stack, List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = ListServicesRequest.newBuilder()
@@ -237,7 +244,10 @@ public final class ClusterClient implements AutoCloseable {
                 () -> ResponseMessages.services(control(Limits.CALL).listServices(request)));
     }
 
-    /** Lists tasks of a stack, or of all when it is empty; {@code services} narrow the list when there are any. */
+    /**
+     * Lists the tasks of a stack, or all tasks if {@code stack} is empty. A non-empty {@code services} filters the
+     * list.
+     */
     public Responses.Tasks tasks(Optional<String> stack, List<String> services)
             throws ClusterException, InterruptedException {
         var request = ListTasksRequest.newBuilder()
@@ -247,7 +257,7 @@ public final class ClusterClient implements AutoCloseable {
         return Calls.retried(() -> ResponseMessages.tasks(control(Limits.CALL).listTasks(request)));
     }
 
-    /** Lists the tasks on nodes, by their ids. */
+    /** Lists the tasks on the nodes with the given IDs. */
     public Responses.Tasks tasksOn(List<String> nodes) throws ClusterException, InterruptedException {
         var request = ListTasksRequest.newBuilder().addAllNodes(nodes).build();
         return Calls.retried(() -> ResponseMessages.tasks(control(Limits.CALL).listTasks(request)));
@@ -265,7 +275,7 @@ public final class ClusterClient implements AutoCloseable {
         });
     }
 
-    /** The id of what was made. */
+    /** Creates a secret or config and returns its ID. */
     public String create(ContentKind kind, Requests.Content content) throws ClusterException, InterruptedException {
         var request = RequestMessages.content(newRequestId(), content);
         return Calls.retried(() -> switch (kind) {
@@ -274,7 +284,7 @@ public final class ClusterClient implements AutoCloseable {
         });
     }
 
-    /** All of a kind, or those that are named. */
+    /** Lists the named secrets or configs, or all of them if none is named. */
     public Responses.Contents contents(ContentKind kind, List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request =
@@ -286,7 +296,7 @@ public final class ClusterClient implements AutoCloseable {
                 }));
     }
 
-    /** One answer for each name. */
+    /** Returns one result per name. */
     public List<Responses.RemovedContent> remove(ContentKind kind, List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = removal(namesOrIds);
@@ -305,20 +315,22 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Lines in the order of their times; ends when all are there, or never when following.
+     * Streams log lines in timestamp order. The feed ends after the last line, or never when following.
      *
-     * @param warnings hears which lines cannot be had, and why
+     * @param warnings receives warnings about logs that are unavailable
      */
     public LogFeed logs(Requests.Logs logs, Consumer<String> warnings) {
         return new LogFeed(ControlGrpc.newBlockingV2Stub(channel), RequestMessages.logs(logs), warnings);
     }
 
-    /** {@code missed}: hears of events that were forgotten before they could be told. */
+    /**
+     * Streams events. {@code missed} receives the number of events that were discarded before they could be delivered.
+     */
     public EventFeed events(EventFeed.Question question, LongConsumer missed) {
         return new EventFeed(EventsGrpc.newBlockingV2Stub(channel), question, missed);
     }
 
-    /** For commands in containers, and other uses of them; over the same connection. */
+    /** Returns the client for container operations, on the same connection. */
     public ContainerClient containers() {
         return new ContainerClient(channel);
     }
@@ -339,37 +351,37 @@ public final class ClusterClient implements AutoCloseable {
         });
     }
 
-    /** For revisions, of stacks and of the cluster; over the same connection. */
+    /** Returns the client for stack and cluster revisions, on the same connection. */
     public RevisionClient revisions() {
         return new RevisionClient(channel);
     }
 
-    /** For what is done to services by hand; over the same connection. */
+    /** Returns the client for manual operations on services, on the same connection. */
     public OperationClient operations() {
         return new OperationClient(channel);
     }
 
-    /** For networks; over the same connection. */
+    /** Returns the client for networks, on the same connection. */
     public NetworkClient networks() {
         return new NetworkClient(channel);
     }
 
-    /** For what is asked of the swarm itself and its nodes; over the same connection. */
+    /** Returns the client for the swarm and its nodes, on the same connection. */
     public SwarmClient swarm() {
         return new SwarmClient(channel);
     }
 
-    /** For what is asked about certificates of tools like this one; over the same connection. */
+    /** Returns the client for client certificates, on the same connection. */
     public CertificateClient certificates() {
         return new CertificateClient(channel);
     }
 
-    /** For what is asked when a cluster is lost, or may be; over the same connection. */
+    /** Returns the client for backup and disaster recovery, on the same connection. */
     public DisasterClient disaster() {
         return new DisasterClient(channel);
     }
 
-    /** Returns when nothing of the swarm is left on the node. */
+    /** Leaves the swarm. Returns once everything that belongs to the swarm is removed from the node. */
     public List<String> leaveCluster(boolean force) throws ClusterException {
         var request = LeaveClusterRequest.newBuilder().setForce(force).build();
         return Calls.once(() -> List.copyOf(DaemonGrpc.newBlockingStub(channel)

@@ -3,22 +3,22 @@ package io.stackctl.cli.client;
 import java.io.Serial;
 import java.util.List;
 
-/** The cluster refused a request, or could not be asked. The message is the sentence for the user. */
+/** Thrown when the cluster rejects a request or cannot be reached. The message is meant for the user. */
 public final class ClusterException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** What callers tell apart. */
+    /** The kinds of failure that callers distinguish. */
     public enum Reason {
-        /** Nothing listens at the address, or we may not speak to it. */
+        /** Nothing listens at the address, or access is denied. */
         NO_DAEMON,
-        /** Another machine is not reached, or no daemon there. */
+        /** The remote host is unreachable or runs no daemon. */
         UNREACHABLE,
-        /** The daemon runs, but its node belongs to no cluster. */
+        /** The daemon is running, but its node is not part of a cluster. */
         NO_CLUSTER,
         NOT_FOUND,
         REFUSED,
-        /** There is no leader now, or the outcome is not known: the same request may be sent again. */
+        /** There is no leader, or the outcome is unknown. The same request may be retried. */
         TRY_AGAIN,
         TIMEOUT,
         CANNOT_BE_PLACED,
@@ -29,7 +29,7 @@ public final class ClusterException extends Exception {
 
     private final Reason reason;
 
-    @SuppressWarnings("serial") // Never serialized; the class inherits the ability.
+    @SuppressWarnings("serial") // The exception is serializable only by inheritance and is never serialized.
     private final List<String> details;
 
     public ClusterException(Reason reason, String message) {
@@ -46,7 +46,7 @@ public final class ClusterException extends Exception {
         return reason;
     }
 
-    /** Further lines, such as why each node cannot take a task. */
+    /** Additional lines, such as why each node cannot run a task. */
     public List<String> details() {
         return details;
     }

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The thread that carries one connection. Java's end of a process waits up to 0.3 s for threads outside of Java, and one
- * that waits for its socket is such a thread: who closes the connection ends its thread as well.
+ * The I/O thread of one connection. At exit, the JVM waits up to 0.3 s for threads in native code, including a thread
+ * blocked on a socket, so closing the connection also stops its thread.
  */
 final class ConnectionThread implements AutoCloseable {
     static final String NAME = "stackctl-connection";
 
     private Optional<MultiThreadIoEventLoopGroup> group = Optional.empty();
 
-    /** Starts with the first that asks for it. */
+    /** Starts the thread on first use. */
     synchronized EventLoopGroup group() {
         var started = group.orElseGet(() ->
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(NAME, true), EpollIoHandler.newFactory()));
@@ -24,7 +24,7 @@ final class ConnectionThread implements AutoCloseable {
         return started;
     }
 
-    /** Closes the sockets that are left, and returns when the thread has ended. */
+    /** Closes the remaining sockets and waits for the thread to end. */
     @Override
     public synchronized void close() {
         long limit = Limits.CLOSE.toMillis();

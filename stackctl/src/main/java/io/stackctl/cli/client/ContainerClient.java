@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What can be done with the containers of tasks, whichever nodes have them. */
+/** Operations on the containers of tasks, on any node. */
 public final class ContainerClient {
     private final Channel channel;
 
@@ -27,12 +27,12 @@ public final class ContainerClient {
         return new RemoteCommand(CommandsGrpc.newBlockingV2Stub(channel), start.build());
     }
 
-    /** Runs a command in it. */
+    /** Runs a command in a task's container. */
     public RemoteCommand exec(RemoteCommand.Order order) throws ClusterException, InterruptedException {
         return new RemoteCommand(CommandsGrpc.newBlockingV2Stub(channel), order);
     }
 
-    /** Joins its main process. {@code size}: of the terminal, where the container has one. */
+    /** Attaches to the container's main process. {@code size} is the terminal size, if the container has a TTY. */
     public RemoteCommand attach(String task, boolean input, Optional<Size> size)
             throws ClusterException, InterruptedException {
         var start =
@@ -41,7 +41,7 @@ public final class ContainerClient {
         return begin(start);
     }
 
-    /** What is at a path. */
+    /** The type of file at a path. */
     public enum Kind {
         NOTHING,
         FILE,
@@ -62,32 +62,35 @@ public final class ContainerClient {
         }
     }
 
-    /** Writes a tar of what is at the path. */
+    /** Streams a tar archive of the path out of the container. */
     public RemoteCommand take(String task, String path) throws ClusterException, InterruptedException {
         return begin(ExecStart.newBuilder().setTaskId(task).setTake(path));
     }
 
-    /** Reads a tar, and unpacks it in a folder of the container. */
+    /** Extracts a tar archive into a directory of the container. */
     public RemoteCommand put(String task, String folder) throws ClusterException, InterruptedException {
         return begin(ExecStart.newBuilder().setTaskId(task).setPut(folder));
     }
 
-    /** What the tasks of a node use, again and again. */
+    /** Streams the resource usage of a node's tasks. */
     public RemoteCommand watch(String node) throws ClusterException, InterruptedException {
         return begin(ExecStart.newBuilder().setWatch(node));
     }
 
     /**
-     * What tasks of a node use.
+     * The resource usage of a node's tasks.
      *
      * @param nanos the node's clock
      */
     public record Usage(long nanos, Map<TaskId, TaskUsage> tasks) {}
 
-    /** {@code processor}: nanoseconds since its start; the others in bytes. */
+    /**
+     * The resource usage of one task. {@code processor} is CPU time in nanoseconds since the task started; the other
+     * values are bytes.
+     */
     public record TaskUsage(long processor, long memory, long limit) {}
 
-    /** One piece of the output of {@link #watch}. */
+    /** Decodes one chunk of the output of {@link #watch}. */
     public static Usage usage(Output.Text output) throws ClusterException {
         try {
             var message = UsageMessage.parseFrom(output.bytes().toArray());
@@ -99,7 +102,7 @@ public final class ContainerClient {
             }
             return new Usage(message.getNanos(), tasks);
         } catch (InvalidProtocolBufferException unreadable) {
-            throw new ClusterException(ClusterException.Reason.OTHER, "a node says what nobody understands");
+            throw new ClusterException(ClusterException.Reason.OTHER, "cannot decode the resource usage that a node reported");
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.stackctl.cli.client;
 
-/** Secrets and configs are kept alike. */
+/** Distinguishes secrets from configs, which are stored the same way. */
 public enum ContentKind {
     SECRET,
     CONFIG;

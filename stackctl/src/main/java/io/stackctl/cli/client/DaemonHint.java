@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * How the daemon of this machine is started, when none runs.
+ * Tells the user how to start the local daemon when it is not running.
  *
- * @param data where it keeps what it is, unless it was told otherwise
- * @param root of the file system, with systemd's folders
+ * @param data the daemon's default data directory
+ * @param root the file system root under which systemd's directories are looked up
  */
 public record DaemonHint(Path data, Path root) {
     private static final String UNIT = "systemd/system/stackd.service";
@@ -17,14 +17,14 @@ public record DaemonHint(Path data, Path root) {
         return new DaemonHint(Path.of("/var/lib/stackctl"), Path.of("/"));
     }
 
-    /** After a reboot nobody may have started it, and the machine has its place all the same. */
+    /** Returns the hint. After a reboot the daemon may be stopped although the host is still a member of a swarm. */
     public String text() {
         return Files.exists(data.resolve("node.properties"))
-                ? "This machine is still a member of its swarm: start its daemon with: " + command()
-                : "Start one with \"stackctl swarm init\", or with \"stackctl swarm join\" to add this machine to a swarm";
+                ? "This host is still a member of a swarm. Start its daemon with: " + command()
+                : "Start it with \"stackctl swarm init\", or with \"stackctl swarm join\" to add this host to " + "an existing swarm";
     }
 
-    /** The command that brings a member back. */
+    /** Returns the command that restarts the daemon of a swarm member. */
     public String command() {
         boolean supervised = Files.isDirectory(root.resolve("run/systemd/system"))
                 && Stream.of("etc", "lib", "usr/lib")

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a manager sees of the others.
+ * One manager's view of the other managers.
  *
- * @param node its id
- * @param now by its clock
- * @param revision of the state that it knows
- * @param clocks of nodes, when their sessions with it began
+ * @param node the manager's node ID
+ * @param now the time on its clock
+ * @param revision the revision of its copy of the cluster state
+ * @param clocks the nodes' clocks, sampled when their sessions with this manager began
  * @param safeMode whether its daemon runs in safe mode
  */
 public record Diagnosis(
@@ -27,7 +27,7 @@ public record Diagnosis(
         List<Quarantine> quarantines,
         boolean safeMode) {
 
-    /** Of a manager that has contained no bug. */
+    /** Creates the diagnosis of a manager that has no quarantines and is not in safe mode. */
     public Diagnosis(String node, Instant now, long revision, List<Other> others, List<Clock> clocks) {
         this(node, now, revision, others, clocks, List.of(), false);
     }
@@ -39,14 +39,14 @@ public record Diagnosis(
     }
 
     /**
-     * Another manager.
+     * The result of querying another manager.
      *
-     * @param problem why it did not answer; empty with a reply
-     * @param askedAt by the clock of the one that asked, like {@code answeredAt}
+     * @param problem why it did not respond; empty if it did
+     * @param askedAt the time on the querying manager's clock, as is {@code answeredAt}
      */
     public record Other(String node, String problem, Instant askedAt, Instant answeredAt, Optional<Diagnosis> reply) {}
 
-    /** What two clocks said at one moment. */
+    /** The readings of a manager's and a node's clock at the same moment. */
     public record Clock(String node, Instant manager, Instant there) {}
 
     static Diagnosis of(DiagnoseReply reply) throws DecodeException {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** What commands ask to keep a cluster from being lost, and to have it back; rules for calls as with {@link ClusterClient}. */
+/** Backs up, restores and recovers a cluster. Calls behave as in {@link ClusterClient}. */
 public final class DisasterClient {
     private final Channel channel;
 
@@ -28,7 +28,7 @@ public final class DisasterClient {
         this.channel = channel;
     }
 
-    /** What a backup holds. {@code manager}: host name of the node that was asked for it. */
+    /** Describes the contents of a backup. {@code manager} is the hostname of the node that created it. */
     public record Label(
             String cluster,
             long revision,
@@ -40,9 +40,9 @@ public final class DisasterClient {
             int secrets,
             int configs) {}
 
-    /** A wish to have a cluster back on this machine; empty texts leave the choice to the daemon. */
+    /** A request to restore a cluster on this host. Empty strings select the daemon's defaults. */
     public record Restore(String passphrase, String advertiseAddress, String listenAddress, String node) {
-        /** The passphrase is a secret. */
+        /** Omits the secret passphrase. */
         @Override
         public String toString() {
             return "Restore[" + advertiseAddress + "]";
@@ -50,33 +50,33 @@ public final class DisasterClient {
     }
 
     /**
-     * A cluster that is back.
+     * The result of a restore.
      *
-     * @param dropped managers that are no longer in the cluster
-     * @param unlockKey empty unless managers lock themselves
+     * @param dropped the managers that were removed from the cluster
+     * @param unlockKey empty unless autolock is enabled
      */
     public record Restored(
             String node, Label label, List<String> dropped, SwarmClient.Token workerToken, String unlockKey) {
-        /** The key is a secret. */
+        /** Omits the secret key. */
         @Override
         public String toString() {
             return "Restored[" + node + ", " + label + "]";
         }
     }
 
-    /** {@code dropped}: managers that are no longer in the cluster. */
+    /** The result of a recovery. {@code dropped} lists the managers that were removed from the cluster. */
     public record Recovered(String node, String cluster, List<String> dropped, SwarmClient.Token workerToken) {}
 
-    /** Begins a backup, which comes as it is read. */
+    /** Starts a backup, which is streamed as the feed is read. */
     public BackupFeed backup(String passphrase) {
         return new BackupFeed(ControlGrpc.newBlockingV2Stub(channel)
                 .backup(BackupRequest.newBuilder().setPassphrase(passphrase).build()));
     }
 
     /**
-     * Has the daemon of this machine restore a backup.
+     * Restores a backup on the local daemon.
      *
-     * @throws IOException the backup cannot be read here
+     * @throws IOException if the backup cannot be read
      */
     public Restored restore(Restore wish, InputStream backup)
             throws ClusterException, IOException, InterruptedException {
@@ -103,7 +103,7 @@ public final class DisasterClient {
         } catch (StatusException failure) {
             throw Calls.of(failure);
         } catch (IOException | InterruptedException broken) {
-            call.cancel("the backup did not come to its end", broken);
+            call.cancel("the backup upload was aborted", broken);
             throw broken;
         }
     }
@@ -117,7 +117,7 @@ public final class DisasterClient {
         var reply = call.read();
         if (reply == null) {
             throw new ClusterException(
-                    ClusterException.Reason.OTHER, "the daemon ended the restore without an answer; its log says why");
+                    ClusterException.Reason.OTHER, "the daemon ended the restore without a response; check its log for the cause");
         }
         return reply;
     }
@@ -144,7 +144,7 @@ public final class DisasterClient {
                 label.getConfigs());
     }
 
-    /** Makes the manager that is asked the only one of its cluster. */
+    /** Makes the connected manager the only manager of its cluster. */
     public Recovered recover() throws ClusterException {
         var request = RecoverClusterRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())

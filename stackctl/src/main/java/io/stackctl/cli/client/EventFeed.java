@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * Events as they happen. When the stream breaks, for its manager went or leads no longer, another manager is asked for {@link
- * Limits#RECONNECT} and goes on behind the last event.
+ * Streams cluster events. If the stream breaks because its manager went down or lost leadership, the feed reconnects
+ * for up to {@link Limits#RECONNECT} and resumes after the last event.
  */
 public final class EventFeed implements AutoCloseable {
     private final EventsGrpc.EventsBlockingV2Stub stub;
@@ -25,10 +25,10 @@ public final class EventFeed implements AutoCloseable {
     private BlockingClientCall<?, EventMessage> call;
     private Optional<BackOff> broken = Optional.empty();
 
-    /** Which events; neither bound for all that the managers keep, and with {@code follow} for those to come. */
+    /** Selects events. With neither bound, it selects all retained events; {@code follow} adds future events. */
     public record Question(Optional<Instant> since, Optional<Instant> until, boolean follow) {}
 
-    /** {@code missed}: hears of events that were forgotten before they could be told. */
+    /** {@code missed} receives the number of events that were discarded before they could be delivered. */
     EventFeed(EventsGrpc.EventsBlockingV2Stub stub, Question question, LongConsumer missed) {
         this.stub = stub;
         this.missed = missed;
@@ -41,7 +41,7 @@ public final class EventFeed implements AutoCloseable {
         this.call = stub.watch(request);
     }
 
-    /** The next event, however long that takes; empty after the last. */
+    /** Blocks until the next event arrives. Returns empty after the last event. */
     public Optional<ClusterEvent> next() throws ClusterException, InterruptedException {
         while (true) {
             try {
@@ -79,7 +79,7 @@ public final class EventFeed implements AutoCloseable {
             throw failure;
         }
         if (request.getNews()) {
-            // None came yet, but some may have happened since.
+            // No event has arrived yet, but some may have occurred since the first request.
             request =
                     request.toBuilder().setNews(false).setSince(Nanos.of(asked)).build();
         }
@@ -88,6 +88,6 @@ public final class EventFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        call.cancel("no longer of interest", null);
+        call.cancel("cancelled by the client", null);
     }
 }

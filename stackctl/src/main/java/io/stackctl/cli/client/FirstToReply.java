@@ -10,24 +10,24 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds a manager that is there. They are tried in their order, each a moment after the one before, without waiting for those
- * that say nothing: a machine that is gone answers no connection, and refuses none.
+ * Finds a reachable manager. Attempts start in order at short intervals without waiting for earlier attempts, because a
+ * host that is down neither accepts nor refuses connections.
  */
 final class FirstToReply {
     private FirstToReply() {}
 
-    /** Opens a connection and closes it. */
+    /** Opens and closes a test connection. */
     interface Probe {
         void run(HostAddress.Tcp host) throws ClusterException;
     }
 
-    /** {@code failure}: empty when the manager is there. */
+    /** The result of one attempt. {@code failure} is empty if the manager is reachable. */
     private record Tried(HostAddress.Tcp host, Optional<ClusterException> failure) {}
 
     /**
-     * The first that accepts a connection.
+     * Returns the first manager that accepts a connection.
      *
-     * @throws ClusterException none does; says why the first one, which the user knows, does not
+     * @throws ClusterException if none does; it is the failure of the first candidate, which the user specified
      */
     static HostAddress.Tcp of(List<HostAddress.Tcp> candidates, Probe probe)
             throws ClusterException, InterruptedException {
@@ -54,11 +54,11 @@ final class FirstToReply {
                     .filter(one -> one.host.equals(candidates.getFirst()))
                     .findFirst()
                     .flatMap(Tried::failure)
-                    .orElseGet(() -> new ClusterException(Reason.UNREACHABLE, "no manager was named"));
+                    .orElseGet(() -> new ClusterException(Reason.UNREACHABLE, "no manager was specified"));
         } catch (ExecutionException bug) {
-            throw new IllegalStateException("a failure to connect is an answer too", bug);
+            throw new IllegalStateException("unexpected failure while connecting to a manager", bug);
         } finally {
-            // Those that still wait for a machine that is gone are not waited for.
+            // Do not wait for attempts that are still blocked on an unreachable host.
             executor.shutdownNow();
         }
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The one place where a status of gRPC becomes an exception that commands understand. */
+/** Converts gRPC statuses to {@link ClusterException}. All such conversions go through this class. */
 final class GrpcErrors {
     private GrpcErrors() {}
 
@@ -27,21 +27,21 @@ final class GrpcErrors {
         return new ClusterException(reason, message(status), details);
     }
 
-    /** What the transport says when the other side is gone without a word. */
+    /** The transport's message when the other side closes the connection without a status. */
     private static final String CLOSED = "Network closed for unknown reason";
 
     private static String message(Status status) {
         String description = status.getDescription();
         if (status.getCause() instanceof IOException broken) {
-            return "the connection to the daemon broke: " + broken.getMessage();
+            return "lost the connection to the daemon: " + broken.getMessage();
         }
         if (status.getCode() == Status.Code.UNAVAILABLE && CLOSED.equals(description)) {
-            return "the daemon closed the connection before it answered; its log says why";
+            return "the daemon closed the connection before responding; check its log for the cause";
         }
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-            return "the daemon is of an older version than this tool, and does not know what is asked of it: upgrade it";
+            return "the daemon is older than this CLI and does not support this request; upgrade the daemon";
         }
-        return description == null || description.isBlank() ? "the daemon answered " + status.getCode() : description;
+        return description == null || description.isBlank() ? "the daemon responded with status " + status.getCode() : description;
     }
 
     private static Optional<Problem> problem(@Nullable Metadata trailers) {

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Where a daemon is reached. */
+/** The address of a daemon. */
 public sealed interface HostAddress {
     HostAddress DEFAULT = new Unix(Path.of("/run/stackctl/stackctl.sock"));
 
-    /** On this machine, by its socket. */
+    /** A Unix socket on this host. */
     record Unix(Path socket) implements HostAddress {
         static final String SCHEME = "unix://";
 
@@ -18,9 +18,12 @@ public sealed interface HostAddress {
         }
     }
 
-    /** On another machine, by the system's ssh. {@code destination}: HOST or USER@HOST; {@code port}: empty for ssh's own. */
+    /**
+     * A remote host, reached with the system's ssh. {@code destination} is HOST or USER@HOST; an empty {@code port}
+     * selects ssh's default.
+     */
     record Ssh(String destination, Optional<Integer> port) implements HostAddress {
-        /** A host or user that begins with a hyphen would be an option of ssh. */
+        /** Rejects a host or user that starts with a hyphen, which ssh would parse as an option. */
         private static final Pattern SHAPE = Pattern.compile(
                 "ssh://((?:[A-Za-z0-9_.][A-Za-z0-9_.-]*@)?(?:[A-Za-z0-9_.][A-Za-z0-9_.-]*))(?::(\\d{1,5}))?/?");
 
@@ -44,14 +47,14 @@ public sealed interface HostAddress {
     }
 
     /**
-     * A manager's port, over the network.
+     * A manager's TCP port.
      *
-     * @param host an address or a name, without brackets
-     * @param certificate the file that opens it; empty while nobody has said which
-     * @param managers the file that says where the other managers are; empty for a host that has no context
+     * @param host an IP address or hostname, without brackets
+     * @param certificate the client certificate file; empty until one is specified
+     * @param managers the file that lists the other managers' addresses; empty if the host has no context
      */
     record Tcp(String host, int port, Optional<Path> certificate, Optional<Path> managers) implements HostAddress {
-        /** Docker's, of the port by which nodes reach each other. */
+        /** Docker's default port for cluster management traffic. */
         static final int DEFAULT_PORT = 2377;
 
         private static final Pattern SHAPE =
@@ -78,12 +81,12 @@ public sealed interface HostAddress {
             return new Tcp(host, port, certificate, Optional.of(file));
         }
 
-        /** Another manager of the same cluster. */
+        /** Returns the address of another manager of the same cluster. */
         Tcp at(String otherHost, int otherPort) {
             return new Tcp(otherHost, otherPort, certificate, managers);
         }
 
-        /** Without the certificate: in the form that {@link #parse} reads. */
+        /** Returns the address without the certificate, in the form that {@link #parse} accepts. */
         @Override
         public String toString() {
             return "tcp://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
@@ -91,8 +94,8 @@ public sealed interface HostAddress {
     }
 
     /**
-     * Reads {@code unix:///path}, a plain absolute path, {@code ssh://[USER@]HOST[:PORT]}, or {@code tcp://HOST[:PORT]};
-     * empty if it is none of them.
+     * Parses {@code unix:///path}, an absolute path, {@code ssh://[USER@]HOST[:PORT]} or {@code tcp://HOST[:PORT]}.
+     * Returns empty for anything else.
      */
     static Optional<HostAddress> parse(String text) {
         var path = text.startsWith(Unix.SCHEME) ? text.substring(Unix.SCHEME.length()) : text;

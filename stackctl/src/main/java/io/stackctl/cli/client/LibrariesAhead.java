@@ -5,11 +5,14 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.stackctl.compose.ComposeLoader;
 
-/** Loads what a command needs to check files, and then what it needs to speak to the daemon, while it reads the files. */
+/**
+ * Preloads the classes for validating compose files, then those for connecting to the daemon, while the command reads
+ * its files.
+ */
 public final class LibrariesAhead {
     private LibrariesAhead() {}
 
-    /** For a command that reads files, and no more. */
+    /** Preloads for a command that only reads files. */
     public static void loadForFiles() {
         var _ = Ahead.begin(() -> {
             ComposeLoader.prepare();
@@ -17,7 +20,10 @@ public final class LibrariesAhead {
         });
     }
 
-    /** For a command that reads files, and then speaks to the daemon there. Until all is there it uses nothing that speaks to the daemon. */
+    /**
+     * Preloads for a command that reads files and then connects to {@code host}. The command must not use any
+     * connection classes until the result is ready.
+     */
     public static Ahead<Boolean> load(HostAddress host) {
         return Ahead.begin(() -> {
             ComposeLoader.prepare();

@@ -2,97 +2,99 @@ package io.stackctl.cli.client;
 
 import java.time.Duration;
 
-/** Every bound of the client. */
+/** Timeouts and size limits of the client. */
 public final class Limits {
     private Limits() {}
 
-    /** How long the daemon may take to answer one call. */
+    /** The deadline of an ordinary call. */
     static final Duration CALL = Duration.ofSeconds(30);
 
-    /** How long a manager may take to tell of a change, or that there was none. */
+    /** The deadline of a long poll for a new revision. */
     static final Duration NEWS_CALL = Duration.ofSeconds(60);
 
-    /** How long nodes may take to try out the ways between them: those that are silent are waited for. */
+    /** The deadline for testing the network paths between nodes, which includes waiting for unresponsive nodes. */
     static final Duration PROBE_CALL = Duration.ofSeconds(60);
 
-    /** How long a node may take to leave: its containers have a minute to stop, and then they are killed and removed. */
+    /** The deadline for leaving the swarm. Containers get a minute to stop and are then killed and removed. */
     static final Duration LEAVE_CALL = Duration.ofMinutes(5);
 
-    /** How long a machine may take to join: several managers may have to be asked. */
+    /** The deadline for joining a swarm, which may involve trying several managers. */
     static final Duration JOIN_CALL = Duration.ofSeconds(60);
 
-    /** How long a deploy may take until it is committed: the manager may ask registries for digests meanwhile. */
+    /** The deadline for committing a deploy, during which the manager may query registries for digests. */
     static final Duration DEPLOY_CALL = Duration.ofMinutes(2);
 
-    /** How long the daemon may take to restore a cluster: its state may be large, and it elects itself then. */
+    /** The deadline for a restore, which loads a possibly large state and then holds an election. */
     static final Duration RESTORE_CALL = Duration.ofMinutes(10);
 
-    /** How long a manager may take to make sure that the others are gone, and to go on alone. */
+    /**
+     * The deadline for a recovery, in which the manager verifies that the other managers are gone and continues alone.
+     */
     static final Duration RECOVER_CALL = Duration.ofSeconds(90);
 
-    /** How long ssh may take to connect, */
+    /** The connect timeout of ssh. */
     static final Duration SSH = Duration.ofSeconds(10);
 
-    /** and until a daemon answers at its other end: a person may have to answer ssh's questions first. */
+    /** How long to wait for the daemon behind an ssh connection. The user may first have to answer ssh's prompts. */
     static final Duration SSH_ANSWER = Duration.ofSeconds(60);
 
-    /** How long a manager's port may take to accept a connection. */
+    /** The connect timeout for a manager's TCP port. */
     static final Duration TCP_CONNECT = Duration.ofSeconds(10);
 
-    /** How long a manager may say nothing until the next one is tried as well, */
+    /** How long to wait for one manager before also trying the next. */
     static final Duration NEXT_MANAGER = Duration.ofSeconds(1);
 
-    /** and how many are tried. */
+    /** The maximum number of managers to try. */
     static final int MANAGERS = 9;
 
-    /** How long a connection over the network may be silent before it is asked whether it lives, */
+    /** How long a TCP connection may be idle before a keepalive ping is sent. */
     static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
 
-    /** and how long the answer may take. */
+    /** The timeout for the response to a keepalive ping. */
     static final Duration KEEP_ALIVE_ANSWER = Duration.ofSeconds(10);
 
-    /** Bytes of the file of a client's certificate. */
+    /** The maximum size of a client certificate file, in bytes. */
     static final int CERTIFICATE_BYTES = 256 << 10;
 
-    /** How long a client's certificate holds, unless the user says otherwise. */
+    /** The default lifetime of a client certificate. */
     public static final Duration CERTIFICATE_LIFE = Duration.ofDays(30);
 
-    /** Bytes that are carried at a time between ssh and a socket. */
+    /** The buffer size for copying between ssh and a socket, in bytes. */
     static final int COPY_BYTES = 32 << 10;
 
-    /** Bytes of one piece of a backup on its way to the daemon. */
+    /** The chunk size for sending a backup to the daemon, in bytes. */
     static final int BACKUP_PIECE_BYTES = 256 << 10;
 
-    /** How long a call is tried again while there is no leader or its outcome is unknown. */
+    /** How long a call is retried while there is no leader or its outcome is unknown. */
     static final Duration RETRY = Duration.ofSeconds(20);
 
-    /** How long a command waits in silence before it says why, */
+    /** How long a command waits before it reports why it is waiting. */
     static final Duration WAIT_TOLD = Duration.ofSeconds(3);
 
-    /** and after which it begins to find that out. */
+    /** How long a command waits before it starts to look for that reason. */
     static final Duration WAIT_LOOK = Duration.ofSeconds(1);
 
-    /** How long a stream of states is dialled again after it broke. */
+    /** How long a broken stream keeps trying to reconnect. */
     static final Duration RECONNECT = Duration.ofMinutes(1);
 
-    /** The first wait between two tries; each further one is twice as long. */
+    /** The first delay between attempts. Each further delay doubles. */
     static final Duration FIRST_BACK_OFF = Duration.ofMillis(100);
 
-    /** The longest wait between two tries: an election takes about a second, and who waits for it longer waits in vain. */
+    /** The longest delay between attempts. An election takes about a second, so longer delays would waste time. */
     static final Duration LONGEST_BACK_OFF = Duration.ofMillis(500);
 
-    /** Bytes of one answer: the tasks of a very large cluster. */
+    /** The maximum size of a response in bytes, enough for the tasks of a very large cluster. */
     static final int ANSWER_BYTES = 256 << 20;
 
-    /** How long the end of a connection may take before the process ends anyway. */
+    /** How long to wait for a connection to close before the process exits anyway. */
     static final Duration CLOSE = Duration.ofSeconds(1);
 
-    /** How long a daemon that was just started may take until its socket answers. */
+    /** How long a newly started daemon may take to respond on its socket. */
     public static final Duration DAEMON_START = Duration.ofSeconds(60);
 
-    /** Lines of the daemon's log that are shown when it does not come up. */
+    /** The number of daemon log lines shown when the daemon fails to start. */
     public static final int DAEMON_LOG_LINES = 20;
 
-    /** Bytes from the end of the daemon's log that are read for them. */
+    /** The number of bytes read from the end of the daemon's log to find those lines. */
     public static final int DAEMON_LOG_BYTES = 64 << 10;
 }

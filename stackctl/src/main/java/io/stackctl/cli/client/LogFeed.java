@@ -15,8 +15,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Lines of containers as they come. When the stream breaks, for its manager went or leads no longer, it is dialled again
- * for {@link Limits#RECONNECT} and goes on behind the last line.
+ * Streams container log lines. If the stream breaks because its manager went down or lost leadership, the feed
+ * reconnects for up to {@link Limits#RECONNECT} and resumes after the last line.
  */
 public final class LogFeed implements AutoCloseable {
     private final ControlGrpc.ControlBlockingV2Stub stub;
@@ -27,7 +27,7 @@ public final class LogFeed implements AutoCloseable {
     private BlockingClientCall<?, LogLine> call;
     private Optional<BackOff> broken = Optional.empty();
 
-    /** {@code warnings}: hears which lines cannot be had, and why. */
+    /** {@code warnings} receives warnings about logs that are unavailable. */
     LogFeed(ControlGrpc.ControlBlockingV2Stub stub, LogsRequest request, Consumer<String> warnings) {
         this.stub = stub;
         this.request = request;
@@ -35,7 +35,7 @@ public final class LogFeed implements AutoCloseable {
         this.call = stub.logs(request);
     }
 
-    /** The next line, however long that takes; empty after the last. */
+    /** Blocks until the next line arrives. Returns empty after the last line. */
     public Optional<Responses.LoggedLine> next() throws ClusterException, InterruptedException {
         while (true) {
             try {
@@ -49,7 +49,7 @@ public final class LogFeed implements AutoCloseable {
         }
     }
 
-    /** The next line; empty after the last, or when none came in time. */
+    /** Returns the next line, or empty after the last line or on timeout. */
     public Optional<Responses.LoggedLine> next(Duration atMost) throws ClusterException, InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();
         while (true) {
@@ -66,9 +66,9 @@ public final class LogFeed implements AutoCloseable {
         }
     }
 
-    /** Nothing more is written: from now on the feed has the rest, and then an end. */
+    /** Stops following once no more output is expected. The feed delivers the remaining lines and then ends. */
     public void finish() {
-        call.cancel("the end is known", null);
+        call.cancel("no longer following", null);
         call = stub.logs(request.toBuilder()
                 .setOptions(
                         LogMarks.again(request.getOptions(), asked).toBuilder().setFollow(false))
@@ -76,7 +76,7 @@ public final class LogFeed implements AutoCloseable {
                 .build());
     }
 
-    /** False for a warning. */
+    /** Returns false for a warning or for a line that was already delivered. */
     private boolean isNew(LogLine line) {
         broken = Optional.empty();
         if (!line.getWarning().isEmpty()) {
@@ -103,6 +103,6 @@ public final class LogFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        call.cancel("no longer of interest", null);
+        call.cancel("cancelled by the client", null);
     }
 }

@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Where the managers of a cluster are, as one of them said last. It saves time, no more: without it the named one is asked. */
+/**
+ * Caches the managers' addresses, as last reported by a manager, in a file. The cache is optional: without it, the CLI
+ * contacts the specified manager.
+ */
 final class ManagerFile implements ClientInterceptor {
     private final Path file;
     private final AtomicBoolean heard = new AtomicBoolean();
@@ -28,7 +31,7 @@ final class ManagerFile implements ClientInterceptor {
         this.file = file;
     }
 
-    /** The named one, then the others. */
+    /** Returns the specified manager, followed by the cached managers. */
     static List<HostAddress.Tcp> candidates(HostAddress.Tcp named) {
         var all = new ArrayList<HostAddress.Tcp>();
         all.add(named);
@@ -82,7 +85,7 @@ final class ManagerFile implements ClientInterceptor {
             Files.write(fresh, lines);
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException readOnly) {
-            // The next command asks the manager that the user named, as this one did.
+            // Without the cache, the next command contacts the specified manager, as this command did.
         }
     }
 }

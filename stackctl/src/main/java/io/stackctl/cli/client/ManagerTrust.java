@@ -12,9 +12,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Believes the managers of one cluster, whatever their addresses: the path leads to a root that came with the client's
- * certificate, and the certificate says that it is a manager of that cluster. Whoever else answers is refused with a
- * sentence for the user.
+ * Trusts the managers of one cluster at any address. The certificate must chain to a root from the client certificate
+ * file and identify a manager of that cluster. Any other server is rejected with a message for the user.
  */
 final class ManagerTrust extends X509ExtendedTrustManager {
     private static final String MANAGER = "swarm-manager";
@@ -24,7 +23,7 @@ final class ManagerTrust extends X509ExtendedTrustManager {
     private final String cluster;
     private final X509ExtendedTrustManager paths;
 
-    /** The other end is not whom we look for. */
+    /** Thrown when the server is not a manager of the expected cluster. */
     static final class NotOurs extends CertificateException {
         @Serial
         private static final long serialVersionUID = 1L;
@@ -51,7 +50,7 @@ final class ManagerTrust extends X509ExtendedTrustManager {
         var said = ClientCertificate.part(chain[0], "O");
         var unit = ClientCertificate.part(chain[0], "OU");
         try {
-            // Names of hosts do not matter: the certificate's subject is the authority's word.
+            // Hostnames are not verified, because the CA vouches for the certificate's subject.
             paths.checkServerTrusted(chain, authType);
         } catch (CertificateException stranger) {
             if (!said.equals(cluster)) {
@@ -59,9 +58,7 @@ final class ManagerTrust extends X509ExtendedTrustManager {
             }
             throw new NotOurs(
                     Reason.REFUSED,
-                    host + " is not believed: its certificate does not hold, or leads to another root than the client"
-                            + " certificate came with. When the root of the swarm was rotated since, make another client"
-                            + " certificate with: stackctl swarm client create (" + stranger.getMessage() + ")");
+                    host + " is not trusted: its certificate is invalid or does not chain to the root certificate in the " + "client certificate file. If the swarm's root certificate was rotated, create a new client " + "certificate with: stackctl swarm client create (" + stranger.getMessage() + ")");
         }
         if (!said.equals(cluster)) {
             throw other();
@@ -74,13 +71,13 @@ final class ManagerTrust extends X509ExtendedTrustManager {
                             + ")");
         }
         if (!unit.equals(MANAGER)) {
-            throw new NotOurs(Reason.REFUSED, host + " is no manager of the swarm, but a " + unit);
+            throw new NotOurs(Reason.REFUSED, host + " is not a swarm manager: its certificate has the role " + unit);
         }
     }
 
     private NotOurs other() {
         return new NotOurs(
-                Reason.REFUSED, host + " is not of the swarm " + cluster + ", to which the client certificate belongs");
+                Reason.REFUSED, host + " does not belong to swarm " + cluster + ", which issued the client certificate");
     }
 
     @Override
@@ -103,18 +100,18 @@ final class ManagerTrust extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
             throws CertificateException {
-        throw new CertificateException("nobody calls the tool");
+        throw new CertificateException("the CLI does not accept connections");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, @Nullable Socket socket)
             throws CertificateException {
-        throw new CertificateException("nobody calls the tool");
+        throw new CertificateException("the CLI does not accept connections");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        throw new CertificateException("nobody calls the tool");
+        throw new CertificateException("the CLI does not accept connections");
     }
 
     @Override

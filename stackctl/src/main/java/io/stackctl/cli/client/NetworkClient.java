@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** What commands ask about networks; rules for calls as with {@link ClusterClient}. */
+/** Creates, lists and removes networks. Calls behave as in {@link ClusterClient}. */
 public final class NetworkClient {
     private final Channel channel;
 
@@ -25,10 +25,10 @@ public final class NetworkClient {
         this.channel = channel;
     }
 
-    /** {@code notFound}: names and ids that fit none. */
+    /** The result of a lookup. {@code notFound} lists the names and IDs that match no network. */
     public record Found(List<NetworkState> networks, List<String> notFound) {}
 
-    /** What was made. {@code warnings}: what its maker should know. */
+    /** The ID of a created network, and any warnings for the user. */
     public record Created(String id, List<String> warnings) {}
 
     public Created create(NetworkSpec spec) throws ClusterException, InterruptedException {
@@ -42,12 +42,12 @@ public final class NetworkClient {
         });
     }
 
-    /** All, without who is on them. */
+    /** Lists all networks, without their services and nodes. */
     public List<NetworkState> list() throws ClusterException, InterruptedException {
         return found(ListNetworksRequest.getDefaultInstance()).networks();
     }
 
-    /** Those that are named, with who is on them. */
+    /** Returns the named networks, with their services and nodes. */
     public Found inspect(List<String> namesOrIds) throws ClusterException, InterruptedException {
         return found(ListNetworksRequest.newBuilder()
                 .addAllNamesOrIds(namesOrIds)
@@ -64,7 +64,7 @@ public final class NetworkClient {
         });
     }
 
-    /** One answer for each name. */
+    /** Returns one result per name. */
     public List<Responses.RemovedContent> remove(List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A network of the cluster, and who is on it.
+ * A cluster network and its members.
  *
- * @param stackName whose it is; empty for one that was made on its own
- * @param subnet such as {@code 10.0.1.0/24}; empty until it is given
- * @param gateway of the first node; empty without a subnet
- * @param range of the subnet, from which tasks get their addresses; empty: all of it
- * @param used services are on it
- * @param services empty unless they were asked for; so are {@code nodes}, those that run tasks on it
- * @param withoutAddress names of services for which no address of their own was free
- * @param ipv6 where its IPv6 addresses are; empty when it has none
+ * @param stackName the owning stack; empty for a standalone network
+ * @param subnet such as {@code 10.0.1.0/24}; empty until it is allocated
+ * @param gateway the first node's gateway address; empty without a subnet
+ * @param range the part of the subnet from which tasks get their addresses; empty for the whole subnet
+ * @param used whether any service is attached
+ * @param services empty unless requested, as is {@code nodes}, the nodes that run tasks on the network
+ * @param withoutAddress the names of services for which no virtual IP was available
+ * @param ipv6 the IPv6 subnet; empty if the network has none
  */
 public record NetworkState(
         String id,
@@ -40,12 +40,12 @@ public record NetworkState(
         List<Place> nodes,
         List<String> withoutAddress,
         Optional<Ipv6Subnet> ipv6) {
-    /** The cluster's own, over which published ports are reached. */
+    /** Returns whether this is the ingress network of the routing mesh. */
     public boolean ingress() {
         return name.equals(NetworkSpec.INGRESS) && stackName.isEmpty();
     }
 
-    /** What {@code inspect} shows of it, whoever is on it. */
+    /** Returns the network's {@code inspect} data, without its members. */
     public InspectedNetwork inspected() {
         return new InspectedNetwork(
                 id,
@@ -63,19 +63,27 @@ public record NetworkState(
                 ipv6.map(own -> new InspectedNetwork.Addresses(own.toString(), "", ipv6(gateway))));
     }
 
-    /** The IPv6 address of whoever has that IPv4 address on the network; empty when there is none. */
+    /**
+     * Returns the IPv6 address that corresponds to an IPv4 address on this network, or an empty string if there is
+     * none.
+     */
     public String ipv6(String address) {
         return ipv6.flatMap(subnet -> Ipv4Address.parse(address).map(subnet::beside))
                 .map(Ipv6Address::toString)
                 .orElse("");
     }
 
-    /** A service. {@code address}: its own; empty where its name leads to the addresses of its tasks. */
+    /**
+     * An attached service. {@code address} is its virtual IP, or empty if its name resolves to its tasks' addresses.
+     */
     public record Member(String id, String name, String address, List<Endpoint> tasks) {}
 
-    /** A task. {@code node} and {@code container}: ids, empty until there is one. */
+    /** An attached task. {@code node} and {@code container} are IDs, empty until assigned. */
     public record Endpoint(String id, String name, String address, String node, String container) {}
 
-    /** A node. {@code address}: where others reach it. {@code gateway}: its own on the network. */
+    /**
+     * A node on the network. {@code address} is where other nodes reach it; {@code gateway} is its own address on the
+     * network.
+     */
     public record Place(String id, String hostname, String address, String gateway) {}
 }

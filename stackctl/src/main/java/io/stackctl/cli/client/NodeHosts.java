@@ -8,20 +8,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What nodes found on their machines.
+ * The results of the nodes' checks of their hosts.
  *
- * @param hosts those that answered
- * @param dataPathRange from which nodes have their addresses between each other; empty while they have none
+ * @param hosts the hosts that responded
+ * @param dataPathRange the range of the node-to-node addresses; empty until they are allocated
  */
 public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
     /**
-     * One machine.
+     * The results for one host.
      *
-     * @param taken published ports that other programs have, one line each
-     * @param dropping chains of others that may drop what is for the resolver or the tunnel, one line each
-     * @param acceptRule what they lack, in the words of nft
-     * @param closeWait after which its kernel forgets a connection that one side has closed; empty where the daemon says when
-     * @param connectionsRefused why its kernel does not let the daemon at the connections that it remembers
+     * @param taken the published ports that other programs are using, one line each
+     * @param dropping other programs' firewall chains that may drop DNS or tunnel traffic, one line each
+     * @param acceptRule the rule that those chains lack, in nft syntax
+     * @param closeWait the kernel's conntrack timeout for half-closed connections; empty if the daemon sets the timeout
+     *     itself
+     * @param connectionsRefused why the kernel denies the daemon access to conntrack
      */
     public record Host(
             String name,

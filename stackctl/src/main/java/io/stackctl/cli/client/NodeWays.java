@@ -5,26 +5,26 @@ import io.stackctl.wire.proto.ProbeNodesReply;
 import java.util.List;
 
 /**
- * What nodes found when they tried out the ways between them.
+ * The results of testing the network paths between nodes.
  *
- * @param members by id, with why a node could not take part; empty when it did
- * @param port UDP, on which every node takes packets for containers
- * @param wireguardPort the same for those of encrypted networks
+ * @param members the nodes by ID, each with the reason why it could not take part; the reason is empty if it did
+ * @param port the UDP port on which every node receives container traffic
+ * @param wireguardPort the UDP port for the traffic of encrypted networks
  */
 public record NodeWays(List<Member> members, List<Way> ways, int port, int wireguardPort) {
-    /** A node that was asked. */
+    /** A node that was asked to take part. */
     public record Member(String node, String problem) {}
 
     /**
-     * From one node to another, by their ids.
+     * The network path from one node to another, by node ID.
      *
-     * @param daemonProblem why the daemon there was not reached; empty when it was, or need not be
-     * @param tunnel whether the way of containers' packets was tried
-     * @param arrives packets come there
-     * @param answered and small ones come back
-     * @param mtu the largest packet that the interface takes, and {@code passes} that comes back
-     * @param streamProblem what became of a TCP connection; empty when data went both ways
-     * @param silent the two share encrypted networks, and the other does not answer to what is encrypted
+     * @param daemonProblem why the target's daemon was unreachable; empty if it was reached or need not be reachable
+     * @param tunnel whether the path for container traffic was tested
+     * @param arrives whether packets arrive at the target
+     * @param answered whether responses to small packets come back
+     * @param mtu the interface's MTU; {@code passes} is the largest packet that got a response
+     * @param streamProblem how a TCP connection failed; empty if data passed in both directions
+     * @param silent whether the nodes share encrypted networks and the target does not respond to encrypted traffic
      */
     public record Way(
             String from,

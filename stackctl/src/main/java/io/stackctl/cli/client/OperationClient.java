@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** What commands do to services by hand; rules for calls as with {@link ClusterClient}. */
+/** Manual operations on services. Calls behave as in {@link ClusterClient}. */
 public final class OperationClient {
     private final Channel channel;
 
@@ -21,7 +21,7 @@ public final class OperationClient {
         this.channel = channel;
     }
 
-    /** {@code services}: by the names that were asked for, in their order. */
+    /** The result of an operation. {@code services} is in the order of the requested names. */
     public record Operated(Revision revision, List<OperatedService> services) {
         public Operated {
             services = List.copyOf(services);
@@ -29,15 +29,18 @@ public final class OperationClient {
     }
 
     /**
-     * One of them.
+     * The result for one service.
      *
-     * @param changed it was not so before
-     * @param stack where the name that was asked for is a stack's
+     * @param changed whether the operation changed the service
+     * @param stack the stack, if the requested name was a stack's name
      */
     public record OperatedService(
             String id, String name, long version, boolean changed, Optional<String> stack, long stackRevision) {}
 
-    /** Does it to all services that are named, by themselves or by their stack; to none when a name is wrong. */
+    /**
+     * Applies the operation to all named services and to the services of all named stacks. If any name is invalid,
+     * nothing is changed.
+     */
     public Operated operate(ServiceOperations.Operation operation, List<String> names)
             throws ClusterException, InterruptedException {
         var request = OperateRequest.newBuilder()
@@ -50,7 +53,7 @@ public final class OperationClient {
                 .operate(request)));
     }
 
-    /** {@code staying}: services whose tasks are not moved, and why. */
+    /** The result of a rebalance. {@code staying} lists the services whose tasks are not moved, with the reason. */
     public record Rebalanced(List<Move> moves, List<String> staying) {
         public Rebalanced {
             moves = List.copyOf(moves);
@@ -58,10 +61,16 @@ public final class OperationClient {
         }
     }
 
-    /** {@code task}: its id; {@code name}: as in {@code ps}; the others are names of nodes. */
+    /**
+     * A moved task. {@code task} is its ID, {@code name} is its name as in {@code ps}, and {@code from} and {@code to}
+     * are node names.
+     */
     public record Move(String task, String name, String from, String to) {}
 
-    /** Has tasks of these stacks and services replaced where fewer are; {@code names}: none for all. */
+    /**
+     * Moves tasks of the named stacks and services to nodes that have fewer. An empty {@code names} selects all
+     * services.
+     */
     public Rebalanced rebalance(List<String> names, boolean dryRun) throws ClusterException, InterruptedException {
         var request = RebalanceRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())

@@ -13,16 +13,19 @@ import io.stackctl.wire.proto.TerminalSizeMessage;
 import java.util.List;
 import java.util.Optional;
 
-/** A command in the container of a task, or another use of it. One thread reads what it writes, others may write to it. */
+/**
+ * A command or other operation running in a task's container. One thread reads its output; other threads may write its
+ * input.
+ */
 public final class RemoteCommand implements AutoCloseable {
     private final BlockingClientCall<ExecInput, ExecOutput> call;
 
     /**
-     * What to run.
+     * The command to run.
      *
-     * @param user empty for the container's; {@code directory} likewise
-     * @param size of the terminal that it gets; empty for none
-     * @param input what is written to it reaches it; else its input is at its end
+     * @param user empty for the container's default, as is {@code directory}
+     * @param size the size of its TTY; empty for no TTY
+     * @param input whether stdin is kept open; otherwise the command reads end of file
      */
     public record Order(
             String taskId,
@@ -39,10 +42,10 @@ public final class RemoteCommand implements AutoCloseable {
         }
     }
 
-    /** Of a terminal. */
+    /** The size of a terminal. */
     public record Size(int rows, int columns) {}
 
-    /** What comes back, in its order; the exit code is the last. */
+    /** The command's output, in order. The exit code comes last. */
     public sealed interface Output {
         record Text(boolean stderr, Bytes bytes) implements Output {}
 
@@ -79,13 +82,13 @@ public final class RemoteCommand implements AutoCloseable {
                 .build();
     }
 
-    /** Waits for more. */
+    /** Blocks until more output arrives. */
     public Output next() throws ClusterException, InterruptedException {
         try {
             while (true) {
                 var output = Optional.ofNullable(call.read())
                         .orElseThrow(() -> new ClusterException(
-                                ClusterException.Reason.OTHER, "the connection ended before the command did"));
+                                ClusterException.Reason.OTHER, "the connection closed before the command exited"));
                 switch (output.getKindCase()) {
                     case OUTPUT -> {
                         return new Output.Text(
@@ -100,7 +103,7 @@ public final class RemoteCommand implements AutoCloseable {
                     }
                     case REFUSED -> throw new ClusterException(ClusterException.Reason.REFUSED, output.getRefused());
                     case REQUEST_ID, KIND_NOT_SET -> {
-                        // Nothing for the user.
+                        // These messages carry no output.
                     }
                 }
             }
@@ -109,14 +112,17 @@ public final class RemoteCommand implements AutoCloseable {
         }
     }
 
-    /** Waits while the command reads slower than this writes. False when it has ended: its last words are on their way. */
+    /**
+     * Writes to stdin, blocking while the command reads more slowly. Returns false if the command has exited; its
+     * remaining output can still be read.
+     */
     public boolean write(byte[] bytes, int begin, int length) throws ClusterException, InterruptedException {
         return send(ExecInput.newBuilder()
                 .setInput(ByteString.copyFrom(bytes, begin, length))
                 .build());
     }
 
-    /** Nothing more will be written. */
+    /** Closes the command's stdin. */
     public void endInput() throws ClusterException, InterruptedException {
         var _ = send(ExecInput.newBuilder()
                 .setEnd(ExecEndOfInput.getDefaultInstance())
@@ -135,9 +141,9 @@ public final class RemoteCommand implements AutoCloseable {
         }
     }
 
-    /** Whoever waits for more learns that nothing comes. */
+    /** Cancels the call, which unblocks any thread that is waiting for output. */
     public void cancel() {
-        call.cancel("no longer of interest", null);
+        call.cancel("cancelled by the client", null);
     }
 
     @Override

@@ -23,7 +23,7 @@ import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.time.Duration;
 import java.util.List;
 
-/** From requests to the messages that managers take. */
+/** Converts requests to the protobuf messages that managers accept. */
 final class RequestMessages {
     private static final long ALL_LINES = -1;
 

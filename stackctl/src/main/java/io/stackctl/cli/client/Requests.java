@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What commands ask of a manager, where that is more than a few names. */
+/** The requests to a manager that carry more than a few names. */
 public final class Requests {
     private Requests() {}
 
     /**
      * A stack to deploy.
      *
-     * @param secrets contents of the stack's own secrets by their name in the cluster; {@code configs} likewise
+     * @param secrets the contents of the stack's own secrets, by their name in the cluster; {@code configs} likewise
      * @param registryAuth credentials by registry host
      */
     public record Deploy(
@@ -34,7 +34,7 @@ public final class Requests {
             Optional<String> gitRevision,
             SortedMap<String, String> registryAuth,
             Conduct conduct) {
-        /** Contents are secret. */
+        /** Omits the secret contents. */
         @Override
         public String toString() {
             return "Deploy[" + stack.name() + "]";
@@ -42,13 +42,14 @@ public final class Requests {
     }
 
     /**
-     * How a deploy is to go.
+     * Options of a deploy.
      *
-     * @param plan the id of the plan that was reviewed; empty: whatever comes out
-     * @param onFailure instead of what each service says
-     * @param keep revisions; 0: the usual number
-     * @param canary how much of each service that changes gets its new spec at first; empty for all
-     * @param inheritsPorts whoever has the published ports is letting go of them, so that they need not be free yet
+     * @param plan the ID of the reviewed plan; empty to accept any plan
+     * @param onFailure overrides each service's failure action
+     * @param keep the number of revisions to retain; 0 for the default
+     * @param canary how many tasks of each changed service get the new spec first; empty for all
+     * @param inheritsPorts whether the published ports are being released by their current owner, so that they need not
+     *     be free yet
      */
     public record Conduct(
             String plan,
@@ -67,11 +68,11 @@ public final class Requests {
     }
 
     /**
-     * A service to make or to change.
+     * A service to create or update.
      *
-     * @param resolveImage whether the manager pins the image to the digest that its registry gives
+     * @param resolveImage whether the manager pins the image to its digest from the registry
      * @param registryAuth credentials by registry host
-     * @param start whether it runs again if it was stopped
+     * @param start whether to start the service if it was stopped
      */
     public record Service(
             ServiceSpec spec,
@@ -84,23 +85,23 @@ public final class Requests {
             this(spec, resolveImage, allowPending, registryAuth, false);
         }
 
-        /** Credentials are secret. */
+        /** Omits the secret credentials. */
         @Override
         public String toString() {
             return "Service[" + spec.name() + "]";
         }
     }
 
-    /** When the manager asks a registry for the digest of an image. */
+    /** When the manager queries the registry for an image's digest. */
     public enum ResolveImage {
         ALWAYS,
         CHANGED,
         NEVER
     }
 
-    /** A secret or config to keep. */
+    /** A secret or config to create. */
     public record Content(String name, SortedMap<String, String> labels, Bytes content, String templateDriver) {
-        /** The content may be secret. */
+        /** Omits the content, which may be secret. */
         @Override
         public String toString() {
             return "Content[" + name + "]";
@@ -108,10 +109,10 @@ public final class Requests {
     }
 
     /**
-     * Which lines to show.
+     * Selects log lines.
      *
-     * @param stack all of its services; empty when {@code targets} names services or tasks
-     * @param tail lines from the end of each task's log; empty for all
+     * @param stack the stack whose services are selected; empty if {@code targets} names services or tasks
+     * @param tail the number of lines from the end of each task's log; empty for all
      */
     public record Logs(
             String stack,
@@ -121,7 +122,7 @@ public final class Requests {
             Optional<Instant> until,
             Optional<Long> tail) {}
 
-    /** A cluster to make of this node. Empty texts and lists leave the choice to the daemon. */
+    /** A request to create a cluster on this node. Empty strings and lists select the daemon's defaults. */
     public record InitCluster(
             String advertiseAddress,
             String listenAddress,
@@ -139,7 +140,7 @@ public final class Requests {
             int dataPathPort,
             String dataPathRange,
             int wireguardPort) {
-        /** The key is a secret. */
+        /** Omits the secret key. */
         @Override
         public String toString() {
             return "InitCluster[" + advertiseAddress + "]";

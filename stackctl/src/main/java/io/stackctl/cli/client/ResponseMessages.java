@@ -40,7 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** From a manager's messages to records. */
+/** Converts a manager's protobuf messages to records. */
 public final class ResponseMessages {
     private ResponseMessages() {}
 

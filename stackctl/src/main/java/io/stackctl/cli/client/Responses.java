@@ -15,15 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What a manager answers, one record for each request. */
+/** A manager's responses, one record per request. */
 public final class Responses {
     private Responses() {}
 
     /**
-     * A deploy was taken in.
+     * The result of an accepted deploy.
      *
-     * @param stackRevision 0 when nothing changed and the stack has none yet
-     * @param unchecked services whose registry did not say whether there is a newer image
+     * @param stackRevision 0 if nothing changed and the stack has no revision yet
+     * @param unchecked services whose registry could not be checked for a newer image
      */
     public record Deployed(
             Revision revision,
@@ -33,14 +33,14 @@ public final class Responses {
             List<String> warnings,
             List<String> unchecked) {}
 
-    /** What a deploy would do. {@code warnings} and {@code unchecked}: as of a deploy. */
+    /** The plan of a deploy. {@code warnings} and {@code unchecked} are as in {@link Deployed}. */
     public record Preview(StackPlan plan, List<String> warnings, List<String> unchecked) {}
 
     /**
-     * A service was made, or is on its way to another spec.
+     * The result of creating or updating a service.
      *
-     * @param version the one that it is on its way to
-     * @param unchecked as of a deploy
+     * @param version the spec version that the service is converging to
+     * @param unchecked as in {@link Deployed}
      */
     public record ServiceChanged(
             Revision revision,
@@ -52,32 +52,38 @@ public final class Responses {
             List<String> warnings,
             List<String> unchecked) {}
 
-    /** {@code notFound}: names of which nothing was there. */
+    /** The result of removing stacks. {@code notFound} lists the names that matched nothing. */
     public record Removed(Revision revision, List<String> notFound, List<RemovedObject> objects) {}
 
-    /** {@code kind}: service, network, secret or config. */
+    /** A removed object. {@code kind} is service, network, secret or config. */
     public record RemovedObject(String stack, String kind, String name) {}
 
     /** A stack with the number of its services. */
     public record StackSummary(Stack stack, int services) {}
 
-    /** {@code notFound}: names and ids that fit no service. */
+    /** A list of services. {@code notFound} lists the names and IDs that match no service. */
     public record Services(List<ServiceState> services, List<Node> nodes, List<String> notFound) {}
 
-    /** {@code specs}: every spec that a task of the answer runs, older ones among them. */
+    /** A list of tasks. {@code specs} holds every spec that a listed task runs, including older specs. */
     public record Tasks(
             List<ServiceState> services, Map<SpecKey, ServiceSpec> specs, List<Node> nodes, List<String> notFound) {}
 
-    /** A cluster was made. {@code node}: its first manager. {@code workerToken}: for machines that shall join it. {@code unlockKey}: empty without autolock. */
+    /**
+     * The result of creating a cluster. {@code node} is its first manager, {@code workerToken} is the join token for
+     * workers, and {@code unlockKey} is empty without autolock.
+     */
     public record Initialized(String node, SwarmClient.Token workerToken, String unlockKey) {
-        /** Without the keys. */
+        /** Omits the secret keys. */
         @Override
         public String toString() {
             return "Initialized[" + node + "]";
         }
     }
 
-    /** {@code leader}: empty when there is none. {@code silent}: managers that do not answer it. */
+    /**
+     * A list of nodes. {@code leader} is empty if there is no leader; {@code silent} lists the managers that do not
+     * respond to the leader.
+     */
     public record Nodes(
             List<Node> nodes, String self, String leader, List<String> silent, List<String> needingRotation) {
         public boolean isReachable(Node manager) {
@@ -88,8 +94,8 @@ public final class Responses {
     /**
      * A secret or config.
      *
-     * @param content of a config; empty for a secret, whose content no manager gives away
-     * @param usedBy names of services
+     * @param content a config's content; empty for a secret, because managers never return secret contents
+     * @param usedBy the names of the services that use it
      */
     public record StoredContent(
             String id,
@@ -101,23 +107,23 @@ public final class Responses {
             Bytes content,
             List<String> usedBy) {}
 
-    /** {@code notFound}: names and ids that fit none. */
+    /** A list of secrets or configs. {@code notFound} lists the names and IDs that match none. */
     public record Contents(List<StoredContent> contents, List<String> notFound) {}
 
-    /** {@code error}: why it was not removed. */
+    /** The result of removing one object. {@code error} is the reason if it was not removed. */
     public record RemovedContent(String nameOrId, Optional<String> error) {}
 
     /** One line of a container's output, without its line break. */
     public record LoggedLine(String taskId, String serviceId, String nodeId, Instant at, boolean stderr, Bytes text) {}
 
     /**
-     * What the daemon says of itself, in a cluster or not.
+     * The status of a daemon, whether or not it is in a cluster.
      *
-     * @param commit of its build; empty where it is not known
-     * @param readsFormat the highest format of the log that it reads; 0 from older daemons
-     * @param address where other nodes reach this one, HOST:PORT
-     * @param managerAddresses where it finds managers
-     * @param swarm of a manager
+     * @param commit the Git commit of its build; empty if unknown
+     * @param readsFormat the highest Raft log format that it can read; 0 from older daemons
+     * @param address the HOST:PORT at which other nodes reach this node
+     * @param managerAddresses the manager addresses that it knows
+     * @param swarm the swarm's settings; present only on a manager
      */
     public record DaemonStatus(
             String version,
@@ -145,14 +151,14 @@ public final class Responses {
             Optional<SwarmSettings> swarm) {}
 
     /**
-     * How a swarm is set up.
+     * The settings of a swarm.
      *
-     * @param poolPrefix bits of the networks that are cut from the pools
-     * @param snapshotEntries after which a manager writes a snapshot of its log
-     * @param nodeDownAfter silence after which a node is down
-     * @param externals addresses of who signs certificates
-     * @param poolSubnets how many networks can be cut from the pools; 0 from older managers
-     * @param usedSubnets how many of these pieces are in use
+     * @param poolPrefix the prefix length of subnets allocated from the pools
+     * @param snapshotEntries the number of Raft log entries after which a manager writes a snapshot
+     * @param nodeDownAfter how long a node may be unresponsive before it is marked down
+     * @param externals the addresses of the external CAs
+     * @param poolSubnets the number of subnets in the pools; 0 from older managers
+     * @param usedSubnets the number of those subnets that are in use
      */
     public record SwarmSettings(
             List<String> addressPools,
@@ -166,6 +172,6 @@ public final class Responses {
             long poolSubnets,
             long usedSubnets) {}
 
-    /** {@code problem}: empty while the engine answers. */
+    /** The status of the Docker Engine. {@code problem} is empty while the engine responds. */
     public record Engine(String socket, String version, String problem) {}
 }

@@ -11,7 +11,7 @@ import io.stackctl.wire.proto.DescribeStackRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** What commands ask about revisions; rules for calls as with {@link ClusterClient}. */
+/** Queries stack and cluster revisions. Calls behave as in {@link ClusterClient}. */
 public final class RevisionClient {
     private final Channel channel;
 
@@ -19,13 +19,13 @@ public final class RevisionClient {
         this.channel = channel;
     }
 
-    /** The stack as it is now, drift and all. */
+    /** Returns the stack's current spec, including drift. */
     public StackSpec describe(String stack) throws ClusterException, InterruptedException {
         var request = DescribeStackRequest.newBuilder().setName(stack).build();
         return Calls.retried(() -> SpecCodec.fromMessage(control(Limits.CALL).describeStack(request)));
     }
 
-    /** The stack as it was deployed in that revision. */
+    /** Returns the stack's spec as deployed in {@code revision}. */
     public StackSpec describe(String stack, long revision) throws ClusterException, InterruptedException {
         var request = DescribeRevisionRequest.newBuilder()
                 .setName(stack)
@@ -34,7 +34,7 @@ public final class RevisionClient {
         return Calls.retried(() -> SpecCodec.fromMessage(control(Limits.CALL).describeRevision(request)));
     }
 
-    /** Waits until the cluster has a newer revision than the known one, for some seconds at most; the newest one. */
+    /** Waits up to several seconds for a cluster revision newer than {@code known}, and returns the newest revision. */
     public Revision await(Revision known) throws ClusterException, InterruptedException {
         var request = AwaitRevisionRequest.newBuilder().setKnown(known.value()).build();
         return Calls.retried(() ->

@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A service as a manager shows it.
+ * A service as a manager reports it.
  *
- * @param spec the current one
- * @param tasks all that are kept, in no order
- * @param stackName the owner's name; empty for a service made on its own
- * @param previous the spec before, where the manager was asked for the service in full and still has it
- * @param addresses its own, by the id of the network, such as {@code 10.0.1.5/24}
- * @param quarantine that of its stack, or its own if it belongs to no stack
+ * @param spec the current spec
+ * @param tasks all retained tasks, unordered
+ * @param stackName the owning stack; empty for a standalone service
+ * @param previous the previous spec, if the full service was requested and the manager still has that spec
+ * @param addresses its virtual IPs by network ID, such as {@code 10.0.1.5/24}
+ * @param quarantine its stack's quarantine, or its own if it is a standalone service
  */
 public record ServiceState(
         Service service,
@@ -42,7 +42,7 @@ public record ServiceState(
         this(service, spec, tasks, stackName, previous, Immutable.emptyMap(), Optional.empty());
     }
 
-    /** The quarantines that apply to these services, each once. */
+    /** Returns the distinct quarantines that apply to these services. */
     public static List<Quarantine> quarantines(List<ServiceState> services) {
         return services.stream()
                 .flatMap(service -> service.quarantine().stream())
@@ -58,7 +58,7 @@ public record ServiceState(
         return service.name();
     }
 
-    /** The name within the stack: {@code web} of {@code demo_web}. */
+    /** Returns the name within the stack, such as {@code web} for {@code demo_web}. */
     public String shortName() {
         return stackName
                 .map(stack -> stack + "_")

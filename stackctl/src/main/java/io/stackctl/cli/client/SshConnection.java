@@ -21,13 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /*
- * gRPC wants a socket: so there is one in a folder that only this user may enter, and what comes to it goes to an ssh of its
- * own, which runs the tool's "dial-stdio" over there. The first ssh is started before, to find out whether it comes
- * through; a daemon speaks first, so one byte is enough.
+ * gRPC needs a socket, so this class listens on one in a directory that only the user can access. Each connection to it
+ * gets its own ssh process, which runs "stackctl dial-stdio" on the remote host. The first ssh is started up front to
+ * test the connection; the daemon sends first, so reading one byte is enough.
  */
-/** Connections to the daemon of another machine, by the system's ssh: its keys, its configuration, its known hosts. */
+/** Connects to a remote daemon through the system's ssh, using its keys, configuration and known hosts. */
 final class SshConnection implements AutoCloseable {
-    /** What shells end with when there is no such command. */
+    /** The shell's exit code for "command not found". */
     private static final int NOT_FOUND = 127;
 
     private final List<String> command;
@@ -37,7 +37,7 @@ final class SshConnection implements AutoCloseable {
     private Optional<Link> first;
     private boolean closed;
 
-    /** An ssh, and what it says. */
+    /** An ssh process and its standard output. */
     private record Link(Process process, InputStream said) {}
 
     private SshConnection(List<String> command, Path folder, ServerSocketChannel server) {
@@ -47,7 +47,7 @@ final class SshConnection implements AutoCloseable {
         this.first = Optional.empty();
     }
 
-    /** The command line that reaches the daemon of another machine; its standard streams are the connection. */
+    /** Returns the ssh command line whose stdin and stdout form the connection to the remote daemon. */
     static List<String> command(String program, HostAddress.Ssh host) {
         var words = new ArrayList<>(List.of(program, "-o", "ConnectTimeout=" + Limits.SSH.toSeconds(), "-T"));
         host.port().ifPresent(port -> words.addAll(List.of("-p", port.toString())));
@@ -56,15 +56,16 @@ final class SshConnection implements AutoCloseable {
     }
 
     /**
-     * Makes the first connection.
+     * Opens the first connection.
      *
-     * @throws ClusterException ssh does not come through; what it said stands on stderr already
+     * @throws ClusterException if ssh fails to connect; its own error output is already on stderr
      */
     static SshConnection open(List<String> command) throws ClusterException, InterruptedException {
         try {
             var folder = Files.createTempDirectory("stackctl-ssh");
             var socket = folder.resolve("socket");
-            // Who follows something ends with Ctrl-C, and closes nothing. The last one named goes first.
+            // Commands that follow a stream end with Ctrl-C and close nothing. Files are deleted in reverse order of
+            // registration.
             folder.toFile().deleteOnExit();
             socket.toFile().deleteOnExit();
             var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -83,7 +84,7 @@ final class SshConnection implements AutoCloseable {
         }
     }
 
-    /** Where gRPC dials. */
+    /** The socket to which gRPC connects. */
     HostAddress.Unix socket() {
         return new HostAddress.Unix(folder.resolve("socket"));
     }
@@ -119,14 +120,11 @@ final class SshConnection implements AutoCloseable {
             if (!process.isAlive() && process.exitValue() == NOT_FOUND) {
                 throw new ClusterException(
                         Reason.UNREACHABLE,
-                        "ssh comes through, and finds no stackctl over there: a shell that ssh starts for a command reads no"
-                                + " profile, and its PATH is short. Make a link where it looks, such as: ln -s"
-                                + " /path/to/stackctl /usr/local/bin/stackctl");
+                        "ssh connected, but stackctl was not found on the remote host: non-interactive ssh commands " + "read no shell profile and have a minimal PATH. Link stackctl into that PATH, for example: ln " + "-s /path/to/stackctl /usr/local/bin/stackctl");
             }
             throw new ClusterException(
                     Reason.UNREACHABLE,
-                    String.join(" ", command) + " did not reach a daemon"
-                            + (process.isAlive() ? "" : ": it ended with exit code " + process.exitValue()));
+                    String.join(" ", command) + " did not reach a daemon" + (process.isAlive() ? "" : ": it exited with code " + process.exitValue()));
         }
         said.unread(byteHeard);
         return new Link(process, said);
@@ -135,14 +133,14 @@ final class SshConnection implements AutoCloseable {
     private static int await(CompletableFuture<Integer> heard, Process process)
             throws ClusterException, InterruptedException {
         try {
-            // A person may have to answer ssh's questions first.
+            // The user may first have to answer ssh's prompts.
             return heard.get(Limits.SSH_ANSWER.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
             process.destroy();
             throw new ClusterException(
-                    Reason.UNREACHABLE, "no daemon answered over ssh within " + Limits.SSH_ANSWER.toSeconds() + " s");
+                    Reason.UNREACHABLE, "no response from the daemon over ssh within " + Limits.SSH_ANSWER.toSeconds() + " s");
         } catch (ExecutionException impossible) {
-            throw new IllegalStateException("what was heard is never exceptional", impossible);
+            throw new IllegalStateException("unexpected failure while reading the first byte from ssh", impossible);
         }
     }
 
@@ -153,7 +151,7 @@ final class SshConnection implements AutoCloseable {
                 Thread.ofVirtual().name("ssh-connection").start(() -> join(dialled));
             }
         } catch (IOException _) {
-            // The client is closed.
+            // The client was closed.
         }
     }
 
@@ -163,13 +161,13 @@ final class SshConnection implements AutoCloseable {
         return taken;
     }
 
-    /** Carries bytes both ways until either side ends. */
+    /** Copies bytes in both directions until either side closes. */
     private void join(SocketChannel dialled) {
         try (dialled) {
             var taken = takeFirst();
             carry(dialled, taken.isPresent() ? taken.get() : begin());
         } catch (IOException | ClusterException broken) {
-            // gRPC sees that the connection is gone, and dials again or says so.
+            // gRPC notices the lost connection and either reconnects or reports it.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -197,12 +195,12 @@ final class SshConnection implements AutoCloseable {
         }
     }
 
-    /** Those that run, or were not seen to have ended. */
+    /** Returns the number of ssh processes that are not known to have exited. */
     synchronized int running() {
         return processes.size();
     }
 
-    /** Until one of the two ends. */
+    /** Copies until either stream closes. */
     private static void copy(InputStream from, OutputStream to) {
         var bytes = new byte[Limits.COPY_BYTES];
         try (to) {
@@ -211,7 +209,7 @@ final class SshConnection implements AutoCloseable {
                 to.flush();
             }
         } catch (IOException _) {
-            // The other side is gone; so is this one.
+            // One side closed the connection, which ends the copy.
         }
     }
 
@@ -231,7 +229,7 @@ final class SshConnection implements AutoCloseable {
             Files.deleteIfExists(folder.resolve("socket"));
             Files.deleteIfExists(folder);
         } catch (IOException _) {
-            // Of a folder for temporary files, which the system tidies.
+            // The system eventually cleans up its temporary directory.
         }
     }
 }

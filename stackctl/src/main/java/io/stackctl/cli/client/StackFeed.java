@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The states of one stack, or of one service, as they come, dialled again for {@link Limits#RECONNECT} when the stream breaks. One thread
- * reads; the manager sends no more than was read.
+ * Streams the status of one stack or service, reconnecting for up to {@link Limits#RECONNECT} if the stream breaks. One
+ * thread reads it, and flow control keeps the manager from sending ahead.
  */
 public final class StackFeed implements AutoCloseable {
     private final ControlGrpc.ControlBlockingV2Stub stub;
@@ -28,9 +28,9 @@ public final class StackFeed implements AutoCloseable {
     }
 
     /**
-     * The next state; empty when none came in time.
+     * Returns the next status, or empty on timeout.
      *
-     * @throws ClusterException if the manager refuses, or cannot be reached any more
+     * @throws ClusterException if the manager rejects the call or is no longer reachable
      */
     public Optional<StackStatus> next(Duration atMost) throws ClusterException, InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();
@@ -41,7 +41,7 @@ public final class StackFeed implements AutoCloseable {
                     broken = Optional.empty();
                     return Optional.of(ResponseMessages.status(message));
                 }
-                again(new ClusterException(ClusterException.Reason.TRY_AGAIN, "the daemon ended the connection"));
+                again(new ClusterException(ClusterException.Reason.TRY_AGAIN, "the daemon closed the connection"));
             } catch (TimeoutException nothingNew) {
                 return Optional.empty();
             } catch (StatusException failure) {
@@ -66,6 +66,6 @@ public final class StackFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        call.cancel("no longer of interest", null);
+        call.cancel("cancelled by the client", null);
     }
 }

@@ -14,10 +14,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /*
- * The call to the manager is the lock. When it breaks, because another manager leads now, a thread asks for the lock
- * again, at the end of the queue: it may be somebody else's in the meantime, and that one then goes first.
+ * The lock is held as long as the call to the manager stays open. If a leader change breaks the call, a thread requests
+ * the lock again at the end of the queue, so another client may get it first.
  */
-/** The lock of stacks, held until it is closed or this process ends. */
+/** A lock on stacks, held until it is closed or this process exits. */
 public final class StackLock implements AutoCloseable {
     private final ControlGrpc.ControlBlockingV2Stub stub;
     private final LockStacksRequest request;
@@ -34,9 +34,9 @@ public final class StackLock implements AutoCloseable {
     /**
      * Waits for the lock.
      *
-     * @param limit how long; zero asks once
-     * @param waiting hears who is in the way, again whenever it is somebody else
-     * @throws ClusterException with {@link Reason#LOCKED} when the time is over
+     * @param limit how long to wait; zero tries once
+     * @param waiting receives the current holder, and each new holder
+     * @throws ClusterException with {@link Reason#LOCKED} on timeout
      */
     static StackLock take(
             ControlGrpc.ControlBlockingV2Stub stub,
@@ -56,8 +56,8 @@ public final class StackLock implements AutoCloseable {
     }
 
     /**
-     * What writes have to carry. It stays the same when the lock is asked for again: a write that is sent again beside that
-     * must not be taken for somebody else's.
+     * The token that writes must carry. It stays the same when the lock is requested again, so that a concurrently
+     * retried write is not mistaken for another client's.
      */
     String token() {
         return request.getToken();
@@ -68,7 +68,7 @@ public final class StackLock implements AutoCloseable {
         var backOff = new BackOff(Limits.RECONNECT);
         Optional<LockHolder> holder = Optional.empty();
         while (!held) {
-            // The first answer comes at once, also to a client that does not want to wait.
+            // The first response comes immediately, even if the client does not want to wait.
             long left = holder.isEmpty() ? Limits.CALL.toNanos() : Math.max(0, end - System.nanoTime());
             try {
                 var reply = call.read(left, TimeUnit.NANOSECONDS);
@@ -85,14 +85,14 @@ public final class StackLock implements AutoCloseable {
                 }
             } catch (TimeoutException over) {
                 throw holder.map(who -> new ClusterException(Reason.LOCKED, who.toString()))
-                        .orElseGet(() -> new ClusterException(Reason.TIMEOUT, "the daemon does not answer"));
+                        .orElseGet(() -> new ClusterException(Reason.TIMEOUT, "the daemon is not responding"));
             } catch (StatusException failure) {
                 again(Calls.of(failure), backOff);
             }
         }
     }
 
-    /** Asks for the lock again whenever the call breaks; one that cannot be had back is lost, and nobody waits for it. */
+    /** Requests the lock again whenever the call breaks. If that fails, the lock is given up silently. */
     private void keep() {
         try {
             while (!closed) {
@@ -108,11 +108,11 @@ public final class StackLock implements AutoCloseable {
         }
     }
 
-    /** Until the call breaks; says how. */
+    /** Blocks until the call breaks, and returns the failure. */
     private ClusterException listen() throws InterruptedException {
         try {
             while (call.read() != null) {
-                // Whether somebody is in the way by now, the next write hears.
+                // If another client now holds the lock, the next write reports it.
             }
             return ended();
         } catch (StatusException failure) {
@@ -131,10 +131,10 @@ public final class StackLock implements AutoCloseable {
     }
 
     private static ClusterException ended() {
-        return new ClusterException(Reason.TRY_AGAIN, "the daemon ended the connection");
+        return new ClusterException(Reason.TRY_AGAIN, "the daemon closed the connection");
     }
 
-    /** Lets the next one in. */
+    /** Releases the lock. */
     @Override
     public void close() {
         closed = true;

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The whole of a stack at one revision of the cluster.
+ * The status of a whole stack at one cluster revision.
  *
- * @param stackRevision the stack's own number; 0 when there is no stack
- * @param at the leader's time
- * @param whyBack why the stack went back to an older revision by itself
+ * @param stackRevision the stack's revision number; 0 if the stack does not exist
+ * @param at the time on the leader's clock
+ * @param whyBack why the stack was rolled back automatically
  */
 public record StackStatus(
         Revision revision,

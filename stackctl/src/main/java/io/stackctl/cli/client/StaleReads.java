@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Asks each call to be answered by the manager that it reaches, and tells how old the answer is. */
+/** Asks the connected manager to answer each call from its own state, and reports how stale the response is. */
 final class StaleReads implements ClientInterceptor {
     private final Consumer<String> told;
     private final AtomicBoolean once = new AtomicBoolean();
@@ -26,7 +26,7 @@ final class StaleReads implements ClientInterceptor {
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
         var call = next.newCall(method, options);
-        // What the daemon says of itself is never older than the answer.
+        // A daemon's responses about itself are never stale.
         return ControlGrpc.SERVICE_NAME.equals(method.getServiceName()) ? asking(call) : call;
     }
 
@@ -53,13 +53,13 @@ final class StaleReads implements ClientInterceptor {
         var age = answered.get(StaleRead.AGE_MILLIS);
         var manager = answered.get(StaleRead.MANAGER);
         if (revision != null && age != null && once.compareAndSet(false, true)) {
-            told.accept("revision " + revision + " as manager " + manager + " knows it; " + age(age));
+            told.accept("revision " + revision + " as seen by manager " + manager + "; " + age(age));
         }
     }
 
     private static String age(String millis) {
         if (!millis.matches("\\d{1,15}")) {
-            return "it reached no majority of the managers yet";
+            return "it has not reached a quorum of managers yet";
         }
         return "it was up to date " + Duration.ofMillis(Long.parseLong(millis)).toSeconds() + " s ago";
     }

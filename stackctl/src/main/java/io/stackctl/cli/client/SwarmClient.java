@@ -29,7 +29,7 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** What commands ask about the swarm itself and its nodes; rules for calls as with {@link ClusterClient}. */
+/** Manages the swarm and its nodes. Calls behave as in {@link ClusterClient}. */
 public final class SwarmClient {
     private final Channel channel;
 
@@ -37,7 +37,7 @@ public final class SwarmClient {
         this.channel = channel;
     }
 
-    /** A machine's wish to join; empty texts leave the choice to the daemon. */
+    /** A request to join a swarm. Empty strings select the daemon's defaults. */
     public record Join(
             String token,
             List<String> managers,
@@ -45,33 +45,33 @@ public final class SwarmClient {
             String listenAddress,
             String availability,
             String dataPathAddress) {
-        /** The token is a secret. */
+        /** Omits the secret token. */
         @Override
         public String toString() {
             return "Join[" + managers + "]";
         }
     }
 
-    /** {@code warnings}: such as clocks that differ. */
+    /** The result of joining. {@code warnings} reports problems such as clock skew. */
     public record Joined(String node, boolean manager, List<String> warnings) {}
 
-    /** With what a machine joins, and where. */
+    /** A join token and the address of a manager to join. */
     public record Token(String token, String address) {
-        /** Without the secret. */
+        /** Omits the secret token. */
         @Override
         public String toString() {
             return "Token[" + address + "]";
         }
     }
 
-    /** What shall change of a node; what is empty stays. */
+    /** Changes to a node. Empty values leave a setting unchanged. */
     public record NodeUpdate(
             Optional<Node.Availability> availability,
             Optional<Node.Role> role,
             SortedMap<String, String> addLabels,
             List<String> removeLabels,
             boolean force) {
-        /** One that demotes nobody, or no more managers than are spared. */
+        /** Creates an update without {@code force}, which cannot demote more managers than the cluster can spare. */
         public NodeUpdate(
                 Optional<Node.Availability> availability,
                 Optional<Node.Role> role,
@@ -82,13 +82,13 @@ public final class SwarmClient {
     }
 
     /**
-     * What may be told of a swarm.
+     * The non-secret details of a swarm.
      *
-     * @param root PEM
-     * @param desiredRoot the one that takes its place while it rotates, else the same
-     * @param renewed nodes that have a certificate of it
-     * @param waitingFor names of some that have none
-     * @param addressPools where networks get their addresses from
+     * @param root the root certificate, in PEM format
+     * @param desiredRoot the new root certificate during a rotation; otherwise the same as {@code root}
+     * @param renewed the number of nodes with a certificate from the desired root
+     * @param waitingFor the names of some nodes that do not have such a certificate yet
+     * @param addressPools the pools from which networks get their subnets
      */
     public record Cluster(
             String id,
@@ -101,17 +101,17 @@ public final class SwarmClient {
             List<String> waitingFor,
             List<String> addressPools) {}
 
-    /** The root that shall take the place of the present one; empty texts: one is made. */
+    /** The root certificate that replaces the current root. If the strings are empty, a new root is generated. */
     public record NextRoot(
             String root, String rootKey, List<Trust.External> externals, Optional<Duration> certificateLife) {
-        /** The key is a secret. */
+        /** Omits the secret key. */
         @Override
         public String toString() {
             return "NextRoot[" + externals + "]";
         }
     }
 
-    /** What shall change of the swarm; what is empty stays. */
+    /** Changes to the swarm. Empty values leave a setting unchanged. */
     public record Update(
             Optional<Integer> taskHistory,
             Optional<Duration> nodeDownAfter,
@@ -123,8 +123,8 @@ public final class SwarmClient {
             Optional<Integer> wireguardPort) {}
 
     /**
-     * Addresses of the machine that is asked, of a manager that it shall look for, and by what it leads clients to published ports;
-     * what is empty stays.
+     * Changes to the connected node: its addresses, a manager to contact, and how it routes published ports. Empty
+     * values leave a setting unchanged.
      */
     public record Move(
             String advertiseAddress,
@@ -133,7 +133,10 @@ public final class SwarmClient {
             String publishedPorts,
             String dataPathAddress) {}
 
-    /** Where the others reach the machine from now on, HOST:PORT; without a host where they see it. */
+    /**
+     * Applies the changes and returns the node's new HOST:PORT. The host is omitted if other nodes use the address that
+     * they see.
+     */
     public String move(Move move) throws ClusterException {
         var request = MoveNodeRequest.newBuilder()
                 .setAdvertiseAddress(move.advertiseAddress())
@@ -177,7 +180,7 @@ public final class SwarmClient {
         });
     }
 
-    /** Whether anything changed. */
+    /** Updates a node and returns whether anything changed. */
     public boolean update(String node, NodeUpdate update) throws ClusterException, InterruptedException {
         var request = UpdateNodeRequest.newBuilder()
                 .setRequestId(newRequestId())
@@ -215,27 +218,27 @@ public final class SwarmClient {
         });
     }
 
-    /** What the manager that is asked sees of the others, and each of them of the others. */
+    /** Returns the connected manager's view of the other managers, and each of their views. */
     public Diagnosis diagnose() throws ClusterException, InterruptedException {
         var request = DiagnoseRequest.newBuilder().setDepth(2).build();
         return Calls.retried(() -> Diagnosis.of(control().diagnose(request)));
     }
 
-    /** Has all nodes try out the ways between them, which takes some seconds. */
+    /** Tests the network paths between all nodes, which takes several seconds. */
     public NodeWays probe() throws ClusterException, InterruptedException {
         return Calls.retried(() -> NodeWays.of(NodeProbesGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Limits.PROBE_CALL.toMillis(), TimeUnit.MILLISECONDS)
                 .probeNodes(ProbeNodesRequest.getDefaultInstance())));
     }
 
-    /** Has all nodes look at the ports and firewalls of their machines. */
+    /** Checks the ports and firewalls of every node's host. */
     public NodeHosts probeHosts() throws ClusterException, InterruptedException {
         return Calls.retried(() -> NodeHosts.of(NodeProbesGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Limits.PROBE_CALL.toMillis(), TimeUnit.MILLISECONDS)
                 .probeHosts(ProbeHostsRequest.getDefaultInstance())));
     }
 
-    /** The unlock key, when managers lock themselves from now on. */
+    /** Updates the swarm. Returns the unlock key if this enables autolock. */
     public Optional<String> update(Update update) throws ClusterException, InterruptedException {
         var request = UpdateClusterRequest.newBuilder().setRequestId(newRequestId());
         update.taskHistory().ifPresent(request::setTaskHistory);
@@ -254,7 +257,7 @@ public final class SwarmClient {
         });
     }
 
-    /** Empty when managers do not lock themselves. */
+    /** Returns the unlock key, or an empty string if autolock is disabled. */
     public String unlockKey(boolean rotate) throws ClusterException, InterruptedException {
         var request = UnlockKeyRequest.newBuilder()
                 .setRequestId(newRequestId())
@@ -263,7 +266,7 @@ public final class SwarmClient {
         return Calls.retried(() -> control().unlockKey(request).getUnlockKey());
     }
 
-    /** Unlocks the manager on this machine. */
+    /** Unlocks the manager on this host. */
     public void unlock(String key) throws ClusterException {
         var request = UnlockClusterRequest.newBuilder().setUnlockKey(key).build();
         Calls.once(() -> DaemonGrpc.newBlockingStub(channel)
@@ -272,16 +275,16 @@ public final class SwarmClient {
     }
 
     /**
-     * What a rotation begins with.
+     * The result of starting a root certificate rotation.
      *
-     * @param root the one that is on its way, PEM; empty from a daemon that does not say it
-     * @param certificate that the asker goes on with; empty when none was asked for, or the daemon made none
+     * @param root the new root certificate in PEM format; empty if the daemon does not report it
+     * @param certificate the caller's new client certificate; empty if none was requested or issued
      */
     public record Begun(String root, Optional<CertificateClient.Issued> certificate) {}
 
     /**
-     * Begins; {@link #cluster()} tells how far it is. {@code own}: whoever calls with a certificate of the present root, which ends with
-     * it.
+     * Starts a rotation; {@link #cluster()} reports its progress. {@code own} requests a replacement for the caller's
+     * client certificate, which becomes invalid together with the current root.
      */
     public Begun rotateRoot(NextRoot next, Optional<CertificateClient.Wish> own)
             throws ClusterException, InterruptedException {

@@ -19,17 +19,20 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
-/** Connections to a manager over the network: mutual TLS 1.3 on the port by which nodes reach each other. */
+/** Connects to a manager with mutual TLS 1.3, on the port that nodes use among themselves. */
 final class TcpConnection {
-    /** What a manager's certificate says besides its own name; {@link ManagerTrust} looks closer. */
+    /**
+     * The name that every manager's certificate has in addition to its own. {@link ManagerTrust} does the real
+     * verification.
+     */
     private static final String ANY_MANAGER = "swarm-manager";
 
     private TcpConnection() {}
 
     /**
-     * Finds out, without gRPC, whether somebody listens: the reason is exact.
+     * Checks with a plain socket that something is listening, which gives a more precise error than gRPC.
      *
-     * @throws ClusterException with what to look at, if nobody does
+     * @throws ClusterException with troubleshooting hints, if nothing is listening
      */
     static void probe(HostAddress.Tcp host) throws ClusterException {
         try (var socket = new Socket()) {
@@ -41,15 +44,13 @@ final class TcpConnection {
 
     private static String explain(IOException failure) {
         return switch (failure) {
-            case UnknownHostException _ -> "there is no such host";
+            case UnknownHostException _ -> "no such host";
             case SocketTimeoutException _ ->
-                "no answer within " + Limits.TCP_CONNECT.toSeconds()
-                        + " s. Is the machine up, and its port open in the firewalls between?";
+                "no response within " + Limits.TCP_CONNECT.toSeconds() + " s. Check that the host is up and that no firewall blocks the port";
             default -> {
                 String reason = String.valueOf(failure.getMessage());
                 yield reason.toLowerCase(Locale.ROOT).contains("refused")
-                        ? "connection refused. Is this a manager, does its daemon run, and is the port right"
-                                + " (managers listen on 2377 unless told otherwise)?"
+                        ? "connection refused. Check that the node is a manager, that its daemon is running, and that " + "the port is correct (default: 2377)"
                         : reason;
             }
         };
@@ -69,7 +70,7 @@ final class TcpConnection {
                     .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Limits.TCP_CONNECT.toMillis())
                     .keepAliveTime(Limits.KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
                     .keepAliveTimeout(Limits.KEEP_ALIVE_ANSWER.toSeconds(), TimeUnit.SECONDS)
-                    // As nodes reach each other: directly, whatever proxy the machine has for the world.
+                    // Connect directly, as nodes do, ignoring the host's proxy settings.
                     .proxyDetector(_ -> null)
                     .sslContext(tls)
                     .overrideAuthority(ANY_MANAGER)
@@ -78,7 +79,7 @@ final class TcpConnection {
                     .intercept(MetadataRoom.told(), ReaderFormat.told())
                     .build();
         } catch (SSLException e) {
-            throw new IllegalStateException("TLS cannot be set up", e);
+            throw new IllegalStateException("cannot set up TLS", e);
         }
     }
 }

@@ -6,13 +6,13 @@ import io.stackctl.cli.client.ClusterException.Reason;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
-/** Why a manager's port does not open. */
+/** Explains failures to connect to a manager's TLS port. */
 final class TlsErrors {
     private static final String DAEMON = "io.stackctl.wire.Daemon/";
 
     private TlsErrors() {}
 
-    /** Empty when the port was not what failed. */
+    /** Returns empty if the failure has another cause. */
     static Optional<ClusterException> of(Status status) {
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof ManagerTrust.NotOurs other) {
@@ -21,16 +21,13 @@ final class TlsErrors {
             if (cause instanceof NotSslRecordException) {
                 return Optional.of(new ClusterException(
                         Reason.UNREACHABLE,
-                        "what listens there does not speak TLS: it is not the port of a manager (2377 unless told"
-                                + " otherwise)"));
+                        "the server does not speak TLS, so this is not a manager's port (default: 2377)"));
             }
             if (cause instanceof SSLException
                     && String.valueOf(cause.getMessage()).contains("fatal alert")) {
                 return Optional.of(new ClusterException(
                         Reason.REFUSED,
-                        "the manager refuses the client certificate: it has expired by the manager's clock, or the root"
-                                + " of the swarm was rotated since it was made. Make another with: stackctl swarm client"
-                                + " create (" + cause.getMessage() + ")"));
+                        "the manager rejected the client certificate: either it has expired according to the " + "manager's clock, or the swarm's root certificate was rotated after it was issued. Create a " + "new certificate with: stackctl swarm client create (" + cause.getMessage() + ")"));
             }
         }
         return notServed(status);
@@ -45,11 +42,9 @@ final class TlsErrors {
                 sentence.contains(DAEMON)
                         ? new ClusterException(
                                 Reason.REFUSED,
-                                "this acts on the machine of the daemon, which does not do it over the network: run it"
-                                        + " there, or with --host ssh://[USER@]HOST")
+                                "this command acts on the daemon's host and is not available over TCP: run it on that host, " + "or use --host ssh://[USER@]HOST")
                         : new ClusterException(
                                 Reason.NO_CLUSTER,
-                                "the daemon does not serve this call: its node is not a manager now, or it is older than"
-                                        + " this tool"));
+                                "the daemon does not support this request: its node is not currently a manager, or the daemon " + "is older than this CLI"));
     }
 }

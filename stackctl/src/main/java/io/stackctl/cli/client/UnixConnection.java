@@ -18,13 +18,14 @@ import java.util.Locale;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Connections to the daemon's socket on this machine. */
+/** Connects to the local daemon's Unix socket. */
 final class UnixConnection {
-    /** Made when the first is needed, for loggers take a while to load. */
+    /** Initialized on first use, because loggers are slow to load. */
     private static final class Loggers {
         /**
-         * Libraries would log into the tool's output, such as that a local socket has no keep-alive. What matters reaches
-         * the user as an exception. Held here, for a logger that nobody holds forgets its level.
+         * These libraries would log to the CLI's output, for example that a Unix socket has no keepalive. Real failures
+         * reach the user as exceptions. The list keeps strong references, because a garbage-collected logger loses its
+         * level.
          */
         private static final List<Logger> SILENCED = List.of(Logger.getLogger("io.netty"), Logger.getLogger("io.grpc"));
     }
@@ -32,9 +33,10 @@ final class UnixConnection {
     private UnixConnection() {}
 
     /**
-     * Finds out, without gRPC, whether somebody listens: it is quick, and the reason is exact.
+     * Checks with a plain socket that the daemon is listening, which is faster and gives a more precise error than
+     * gRPC.
      *
-     * @throws ClusterException with the command that starts a daemon, if none listens
+     * @throws ClusterException with the command that starts the daemon, if nothing is listening
      */
     static void probe(HostAddress.Unix host) throws ClusterException {
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(host.socket()))) {
@@ -47,7 +49,7 @@ final class UnixConnection {
     private static String explain(HostAddress.Unix host, IOException failure) {
         String text = "cannot connect to the stackctl daemon at " + host + ": ";
         if (!Files.exists(host.socket())) {
-            return text + "no daemon runs there. " + DaemonHint.ofThisMachine().text();
+            return text + "no daemon is running. " + DaemonHint.ofThisMachine().text();
         }
         if (!Files.isReadable(host.socket()) || !Files.isWritable(host.socket())) {
             return text + "permission denied. Run the command as root";
@@ -60,7 +62,10 @@ final class UnixConnection {
                         : reason);
     }
 
-    /** For commands on the daemon's own machine: few need anything of what {@link #open} takes time to load. */
+    /**
+     * Returns a lightweight channel to the local daemon. Few commands need the libraries that make {@link #open} slow
+     * to load.
+     */
     static ManagedChannel quick(HostAddress.Unix host, ConnectionThread thread) {
         return new LocalChannel(
                 host.socket(),
@@ -72,7 +77,7 @@ final class UnixConnection {
     }
 
     static void silence() {
-        // Netty would look for other kinds of loggers in every jar first.
+        // Otherwise Netty first searches every jar for other logging frameworks.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         Loggers.SILENCED.forEach(logger -> logger.setLevel(Level.OFF));
     }

@@ -21,16 +21,20 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /*
- * Calls that have to wait for a majority are held by the manager for seconds, refused, and made again. So it counts from the first call on
- * that has no answer, and asks the manager itself, which answers alone, what it sees of the others.
+ * A manager holds a call that needs a quorum for several seconds and then rejects it, and the client retries. So the
+ * wait is timed from the first unanswered call, and the cause comes from the manager's diagnosis, which needs no
+ * quorum.
  */
-/** Tells whoever waits that the managers decide nothing, and which of them do not answer; the calls go on meanwhile. */
+/**
+ * Tells a waiting user that the managers cannot make progress and which of them are not responding. Calls continue in
+ * the meantime.
+ */
 final class WaitNotice implements ClientInterceptor {
     private final Channel plain;
     private final Consumer<String> told;
     private Optional<Thread> watch = Optional.empty();
 
-    /** {@code plain}: to the same daemon, without what is done to the calls of commands. */
+    /** {@code plain} is a channel to the same daemon, without the commands' interceptors. */
     WaitNotice(Channel plain, Consumer<String> told) {
         this.plain = plain;
         this.told = told;
@@ -74,7 +78,8 @@ final class WaitNotice implements ClientInterceptor {
 
     private synchronized void begin() {
         if (watch.isEmpty()) {
-            // No virtual one: the first of those costs a short command more time than its answer.
+            // Not a virtual thread, because starting the first virtual thread takes longer than a short command's
+            // call.
             watch = Optional.of(Thread.ofPlatform().daemon().name("wait-notice").start(this::watch));
         }
     }
@@ -87,7 +92,7 @@ final class WaitNotice implements ClientInterceptor {
     private void watch() {
         long began = System.nanoTime();
         try {
-            // Less and less often: the output of a quiet service may be followed for days.
+            // Poll less and less often, because the logs of a quiet service may be followed for days.
             for (var pause = Limits.WAIT_LOOK; true; pause = pause.multipliedBy(2)) {
                 TimeUnit.NANOSECONDS.sleep(pause.toNanos());
                 var trouble = trouble();
@@ -98,11 +103,14 @@ final class WaitNotice implements ClientInterceptor {
                 }
             }
         } catch (InterruptedException _) {
-            // It has its answer.
+            // The call got its response.
         }
     }
 
-    /** Empty while the managers decide, or nobody says whether they do: then the call takes long for another reason. */
+    /**
+     * Returns empty if the managers can make progress or their state is unknown. The call is then slow for another
+     * reason.
+     */
     private Optional<String> trouble() {
         try {
             return trouble(ControlGrpc.newBlockingStub(plain)
@@ -123,10 +131,9 @@ final class WaitNotice implements ClientInterceptor {
             return Optional.empty();
         }
         return Optional.of((majority
-                        ? "waiting: the managers elect a leader"
-                        : "waiting: the swarm decides nothing, since only " + (all - silent.size()) + " of " + all
-                                + " managers answer")
-                + (silent.isEmpty() ? "" : ". No answer from " + named(silent))
+                        ? "waiting: the managers are electing a leader"
+                        : "waiting: the swarm has no quorum, only " + (all - silent.size()) + " of " + all + " managers are responding")
+                + (silent.isEmpty() ? "" : ". No response from " + named(silent))
                 + ". Still trying");
     }
 

@@ -1,6 +1,6 @@
 /**
- * Talks to a manager and turns its messages into records. The entry point is
- * {@link io.stackctl.cli.client.ClusterClient}; nothing beyond this package sees gRPC or protobuf.
+ * The client for a manager's API, which converts its messages to records. The entry point is {@link
+ * io.stackctl.cli.client.ClusterClient}; gRPC and protobuf are not visible outside this package.
  */
 @NullMarked
 package io.stackctl.cli.client;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Names of what is there now, for whoever types them. */
+/** Looks up the names of existing objects for completion. */
 public final class ClusterNames {
     private static final Map<String, Question> QUESTIONS = Map.of(
             "STACK",
@@ -52,7 +52,10 @@ public final class ClusterNames {
                 .toList();
     }
 
-    /** Of the things with that label, in the order of the alphabet; none when there is no such label, and when nobody answers. */
+    /**
+     * Returns the sorted names of the objects for a parameter label. The list is empty if the label is unknown or the
+     * cluster does not respond.
+     */
     public List<String> of(String label) {
         try {
             return ask(label).stream().distinct().sorted().toList();

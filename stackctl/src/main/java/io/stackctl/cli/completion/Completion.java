@@ -12,11 +12,14 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * What may stand where a command line ends. All of it comes from the definitions of the commands: an argument's label in the usage text says
- * what it names, {@code STACK} or {@code SERVICE|TASK}, and in small letters what is typed as it is, {@code worker|manager}.
+ * Finds the completions of a command line from the command definitions. An argument's label in the usage text names the
+ * kinds of objects that it accepts ({@code STACK}, {@code SERVICE|TASK}) or, in lower case, its literal values ({@code
+ * worker|manager}).
  */
 public final class Completion {
-    /** Instead of a word: the shell goes on with files, or folders, of its own. No word begins with a colon. */
+    /**
+     * Markers that tell the shell to complete file or directory names itself. No real candidate starts with a colon.
+     */
     static final String FILES = ":files";
 
     static final String FOLDERS = ":folders";
@@ -25,7 +28,7 @@ public final class Completion {
     private final Function<String, List<String>> names;
     private final List<Candidate> found = new ArrayList<>();
 
-    /** {@code meaning}: may be empty. */
+    /** A completion and its description, which may be empty. */
     public record Candidate(String word, String meaning) {}
 
     private Completion(String typed, Function<String, List<String>> names) {
@@ -34,10 +37,10 @@ public final class Completion {
     }
 
     /**
-     * Every word that begins with what is typed.
+     * Returns every candidate that starts with {@code typed}.
      *
-     * @param line made for the words before it
-     * @param names those of the things with a label, such as {@code STACK}; none for labels that it does not know
+     * @param line the command line built for the preceding words
+     * @param names returns the object names for a label such as {@code STACK}, or none for an unknown label
      */
     public static List<Candidate> of(
             CommandLine line, List<String> before, String typed, Function<String, List<String>> names) {
@@ -84,7 +87,7 @@ public final class Completion {
         }
     }
 
-    /** {@code prefix}: stands before a value in the same word. */
+    /** {@code prefix} precedes the value within the same word. */
     private void values(ArgSpec argument, String prefix) {
         words(argument).forEach(word -> {
             switch (word) {

@@ -11,13 +11,13 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Where a command line ends that is still being typed, as its own parser reads it.
+ * The parser's state at the end of an incomplete command line.
  *
- * @param command the last one that is named
- * @param arguments how many it has
+ * @param command the last subcommand on the line
+ * @param arguments the number of its positional arguments so far
  * @param waiting the option whose value comes next
- * @param free whether options are no longer its own: they belong to a command that it runs
- * @param lost whether a word stands before that means nothing
+ * @param free whether further options belong to a command that this command runs
+ * @param lost whether an earlier word was not recognized
  */
 record Place(CommandSpec command, int arguments, Optional<OptionSpec> waiting, boolean free, boolean lost) {
     static Place behind(List<String> words, CommandLine line) {
@@ -39,13 +39,16 @@ record Place(CommandSpec command, int arguments, Optional<OptionSpec> waiting, b
                 lost);
     }
 
-    /** Half a line has mistakes: they are kept, and the rest is read. */
+    /** An incomplete line has errors, so the parser collects them and continues. */
     private static void forgive(CommandLine line) {
         line.getCommandSpec().parser().collectErrors(true);
         line.getSubcommands().values().forEach(Place::forgive);
     }
 
-    /** Options that the command cannot do without are missing too; the last word is none of those. */
+    /**
+     * Returns the option whose value is missing. Omitted required options are also reported as missing, but they do not
+     * match the last word.
+     */
     private static Optional<OptionSpec> waiting(ParseResult read, String last) {
         return read.errors().stream()
                 .flatMap(error -> error instanceof MissingParameterException missing
@@ -56,7 +59,7 @@ record Place(CommandSpec command, int arguments, Optional<OptionSpec> waiting, b
                 .findFirst();
     }
 
-    /** {@code -qf} ends with {@code -f}. */
+    /** Handles combined short options: {@code -qf} ends with {@code -f}. */
     private static boolean endsWith(String word, String option) {
         boolean letters = word.startsWith("-") && !word.startsWith("--") && option.length() == 2;
         return letters ? word.endsWith(option.substring(1)) : word.equals(option);

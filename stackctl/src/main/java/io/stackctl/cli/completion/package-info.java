@@ -1,4 +1,4 @@
-/** What may come next in a command line that is being typed, for shells that complete it. Start with {@link Completion}. */
+/** Shell completion of command lines. Start with {@link Completion}. */
 @NullMarked
 package io.stackctl.cli.completion;
 

@@ -3,6 +3,7 @@ package io.stackctl.cli.dashboard;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.listing.Filters;
+import io.stackctl.cli.listing.NodesBehind;
 import io.stackctl.cli.listing.ServiceRows;
 import io.stackctl.cli.output.NaturalOrder;
 import io.stackctl.cli.progress.Words;
@@ -27,9 +28,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The whole cluster as the page draws it. */
+/** Builds the JSON snapshot of the cluster that the page renders. */
 final class ClusterPicture {
-    /** How a task looks. The words are classes of the page's style as well. */
+    /** The display state of a task. The names are also CSS classes of the page. */
     enum Look {
         RUNNING,
         STARTING,
@@ -55,7 +56,7 @@ final class ClusterPicture {
                 .toList();
     }
 
-    /** {@code leader}: id of the manager that leads. */
+    /** Returns the snapshot. {@code leader} is the leader's node ID. */
     static String json(Responses.Tasks found, String leader, Instant now) {
         return Json.compact(new ClusterPicture(found, leader, now).value());
     }
@@ -80,7 +81,7 @@ final class ClusterPicture {
                 .put("leader", Value.of(node.id().value().equals(leader)))
                 .put("state", Value.of(word(node.status().state())))
                 .put("availability", Value.of(word(node.availability())))
-                .put("message", Value.of(node.status().message()))
+                .put("message", Value.of(NodesBehind.statusMessage(node)))
                 .value();
     }
 
@@ -96,7 +97,7 @@ final class ClusterPicture {
                 .toList();
     }
 
-    /** The columns of {@code service ls}, and what the page needs besides. */
+    /** Returns the columns of {@code service ls} and the extra fields that the page needs. */
     private Value service(ServiceState service) {
         var alone = new Responses.Services(List.of(service), found.nodes(), List.of());
         var fields = new Fields();
@@ -129,7 +130,7 @@ final class ClusterPicture {
         };
     }
 
-    /** Those that are there or to come; of one that was before, why it ended, where the next is not well yet. */
+    /** Adds the running and pending tasks. A task that is not serving yet also shows why its predecessor failed. */
     private void tasks(ServiceState service, List<Value> values) {
         var last = new HashMap<Slot, Task>();
         service.tasks().stream()
@@ -151,7 +152,7 @@ final class ClusterPicture {
             why.add(Words.waiting(task, now));
             Optional.ofNullable(last.get(task.slot()))
                     .filter(_ -> look != Look.STOPPING)
-                    .ifPresent(before -> why.add("the run before: " + Words.failure(before)));
+                    .ifPresent(before -> why.add("previous task: " + Words.failure(before)));
         }
         why.removeIf(String::isEmpty);
         return new Fields()
@@ -167,7 +168,7 @@ final class ClusterPicture {
                 .value();
     }
 
-    /** The number of a replica; a task on each node has the node's name. */
+    /** Returns the replica number, or the node's name for a task of a global service. */
     private String place(Task task) {
         return switch (task.slot()) {
             case Slot.Replica(int number) -> Integer.toString(number);

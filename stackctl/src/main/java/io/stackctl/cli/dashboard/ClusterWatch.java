@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Asks the cluster how it is, once for all pages, when it has changed; not at all while nobody looks. */
+/** Fetches the cluster's state whenever it changes, once for all open pages. It is idle while no page is open. */
 final class ClusterWatch implements AutoCloseable {
     private final ClusterClient client;
     private final InstantSource clock;
@@ -24,7 +24,7 @@ final class ClusterWatch implements AutoCloseable {
     private int pages;
     private Picture latest = new Picture(0, "");
 
-    /** {@code number} grows with each. */
+    /** A snapshot of the cluster. {@code number} increases with each snapshot. */
     record Picture(long number, String json) {}
 
     ClusterWatch(ClusterClient client, InstantSource clock) {
@@ -51,7 +51,7 @@ final class ClusterWatch implements AutoCloseable {
         }
     }
 
-    /** A picture newer than the seen one; empty when there is none in time. */
+    /** Waits for a snapshot newer than {@code seen}. Returns empty on timeout. */
     Optional<Picture> after(long seen, Duration limit) throws InterruptedException {
         long left = limit.toNanos();
         lock.lockInterruptibly();
@@ -99,11 +99,11 @@ final class ClusterWatch implements AutoCloseable {
                 TimeUnit.NANOSECONDS.sleep(Limits.PACE.toNanos() - (System.nanoTime() - asked));
             }
         } catch (InterruptedException _) {
-            // The dashboard ends.
+            // The dashboard is shutting down.
         }
     }
 
-    /** A manager that does not tell of changes, since it is older than this tool, is asked again and again. */
+    /** Waits for a new revision. Falls back to polling if the manager is too old to report changes. */
     private Revision news(Revision known) throws ClusterException, InterruptedException {
         try {
             return client.revisions().await(known);

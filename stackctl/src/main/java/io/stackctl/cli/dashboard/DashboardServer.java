@@ -23,14 +23,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
-/** Serves the page, what is on it, and what it may do. */
+/** Serves the dashboard's page, data and actions. */
 public final class DashboardServer implements AutoCloseable {
-    /** Nothing but what this server sends may run, be loaded, be asked or frame the page. */
+    /** The page may only run, load and request this server's resources, and may not be framed. */
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
                     + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    /** What the page consists of, by its path. */
+    /** The page's static files, by path. */
     private static final Map<String, Asset> ASSETS = Map.of(
             "", new Asset("page.html", "text/html; charset=utf-8"),
             "page.js", new Asset("page.js", "text/javascript; charset=utf-8"),
@@ -48,9 +48,9 @@ public final class DashboardServer implements AutoCloseable {
 
     private record Asset(String file, String type) {}
 
-    /** Runs a command line as if its user had typed it. */
+    /** Runs a stackctl command line on behalf of the user. */
     public interface CommandLines {
-        /** {@code text}: all that it said. */
+        /** The exit code and the complete output of a command. */
         record Result(int code, String text) {}
 
         Result run(List<String> line);
@@ -66,10 +66,10 @@ public final class DashboardServer implements AutoCloseable {
     }
 
     /**
-     * Listens on this machine alone.
+     * Starts the server on the loopback interface.
      *
-     * @param port 0: one that is free
-     * @param client to the cluster; closed by whoever made it
+     * @param port the port, or 0 for any free port
+     * @param client the cluster connection, which the caller closes
      */
     public static DashboardServer start(int port, ClusterClient client, InstantSource clock, CommandLines commands)
             throws IOException {
@@ -82,7 +82,7 @@ public final class DashboardServer implements AutoCloseable {
         return dashboard;
     }
 
-    /** With the token that opens the page. */
+    /** Returns the page's URL, including its access token. */
     public String address() {
         return guard.address();
     }
@@ -97,7 +97,7 @@ public final class DashboardServer implements AutoCloseable {
             headers.set("Cache-Control", "no-store");
             var path = guard.path(call);
             if (path.isEmpty()) {
-                send(call, 404, "text/plain; charset=utf-8", "Take the address that stackctl dashboard printed.\n");
+                send(call, 404, "text/plain; charset=utf-8", "Open the URL that stackctl dashboard printed.\n");
                 return;
             }
             route(call, path.get());
@@ -120,14 +120,14 @@ public final class DashboardServer implements AutoCloseable {
             case "logs" -> follow(call, stream -> logs(stream, asked.getOrDefault("of", "")));
             case "history" -> history(call, asked.getOrDefault("stack", ""));
             case "do" -> order(call, asked);
-            default -> send(call, 404, "text/plain; charset=utf-8", "There is no such page.\n");
+            default -> send(call, 404, "text/plain; charset=utf-8", "Page not found.\n");
         }
     }
 
     private static String read(String file) throws IOException {
         try (var resource = DashboardServer.class.getResourceAsStream(file)) {
             if (resource == null) {
-                throw new IllegalStateException(file + " is missing in the program");
+                throw new IllegalStateException("resource " + file + " is missing from this build");
             }
             return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -158,7 +158,7 @@ public final class DashboardServer implements AutoCloseable {
         send(call, 200, "application/json", Json.compact(value));
     }
 
-    /** Something that goes on until the page is gone. */
+    /** Writes a stream until the page is closed. */
     private interface Following {
         void run(EventStream stream) throws IOException, ClusterException, InterruptedException;
     }
@@ -166,7 +166,7 @@ public final class DashboardServer implements AutoCloseable {
     private void follow(HttpExchange call, Following following)
             throws IOException, ClusterException, InterruptedException {
         if (!streams.tryAcquire()) {
-            send(call, 503, "text/plain; charset=utf-8", "Too many pages are open; close some.\n");
+            send(call, 503, "text/plain; charset=utf-8", "Too many dashboard pages are open. Close some and try again.\n");
             return;
         }
         try (var stream = EventStream.open(call)) {
@@ -204,7 +204,7 @@ public final class DashboardServer implements AutoCloseable {
                 .filter(candidate -> candidate.name().equals(name))
                 .findFirst();
         if (stack.isEmpty()) {
-            send(call, 404, "text/plain; charset=utf-8", "There is no stack " + name + ".\n");
+            send(call, 404, "text/plain; charset=utf-8", "Stack " + name + " was not found.\n");
             return;
         }
         var services = client.services(Optional.of(name), List.of()).services();
@@ -215,7 +215,9 @@ public final class DashboardServer implements AutoCloseable {
     private void order(HttpExchange call, Map<String, String> asked) throws IOException {
         var line = Order.commandLine(asked);
         if (!guard.mayChange(call) || line.isEmpty()) {
-            send(call, 400, "text/plain; charset=utf-8", "No page of stackctl asks for this.\n");
+            boolean scaling = guard.mayChange(call) && "scale".equals(asked.get("what"));
+            var text = scaling ? "Enter a number of replicas.\n" : "Invalid request.\n";
+            send(call, 400, "text/plain; charset=utf-8", text);
             return;
         }
         var result = commands.run(line.get());

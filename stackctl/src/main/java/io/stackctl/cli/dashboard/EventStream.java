@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Server-sent events to one page. A page that is gone is noticed by the next write. */
+/** Sends server-sent events to one page. A closed page is detected at the next write. */
 final class EventStream implements AutoCloseable {
     private final OutputStream body;
 
@@ -19,12 +19,12 @@ final class EventStream implements AutoCloseable {
         return new EventStream(call.getResponseBody());
     }
 
-    /** {@code data}: without line breaks, as JSON is. */
+    /** Sends one event. {@code data} must not contain line breaks; compact JSON has none. */
     void send(String data) throws IOException {
         write("data: " + data + "\n\n");
     }
 
-    /** Says nothing, and finds out whether somebody listens. */
+    /** Sends a heartbeat, which fails if the page was closed. */
     void beat() throws IOException {
         write(":\n\n");
     }

@@ -8,11 +8,12 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Who may ask: a page of ours, in a browser on this machine. Other programs and users of the machine do not know the token in its address;
- * a page of another site is known by what browsers say of it, whatever name it has given this machine.
+ * Accepts only requests from the dashboard's own page in a local browser. Other local programs and users do not know
+ * the token in the URL. Pages of other sites are recognized by the browser's request headers, even if they point their
+ * own hostname at this host.
  */
 record Guard(String token, int port) {
-    /** What no page of another site can send without being asked first by its browser, and this server never allows it. */
+    /** A custom header. Other sites cannot send it without a CORS preflight, which this server never approves. */
     private static final String OWN_HEADER = "X-Stackctl";
 
     private static final int TOKEN_BYTES = 24;
@@ -27,7 +28,7 @@ record Guard(String token, int port) {
         return "http://127.0.0.1:" + port + "/" + token + "/";
     }
 
-    /** What is behind the token in the path; empty when the call is none of ours. */
+    /** Returns the path after the token, or empty if the request is not from the dashboard's page. */
     Optional<String> path(HttpExchange call) {
         var path = call.getRequestURI().getPath();
         int end = path.indexOf('/', 1);
@@ -50,7 +51,7 @@ record Guard(String token, int port) {
                         .isEmpty();
     }
 
-    /** Whether a call may change something. */
+    /** Returns whether the request may change the cluster. */
     boolean mayChange(HttpExchange call) {
         return call.getRequestMethod().equals("POST")
                 && call.getRequestHeaders().containsKey(OWN_HEADER);

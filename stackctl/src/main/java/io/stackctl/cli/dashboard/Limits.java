@@ -2,25 +2,25 @@ package io.stackctl.cli.dashboard;
 
 import java.time.Duration;
 
-/** The bounds of the dashboard. */
+/** Limits and intervals of the dashboard. */
 final class Limits {
     private Limits() {}
 
-    /** Between two questions for the whole cluster, however fast it changes: a page is read by people. */
+    /** The minimum interval between fetches of the cluster's state. People cannot read faster updates. */
     static final Duration PACE = Duration.ofMillis(500);
 
-    /** Until a manager that gave no answer is asked again. */
+    /** The delay before retrying a manager that did not respond. */
     static final Duration AGAIN = Duration.ofSeconds(2);
 
-    /** Between two signs of life on a stream without news: so a page that is closed is noticed. */
+    /** The heartbeat interval on an idle stream, which detects closed pages. */
     static final Duration BEAT = Duration.ofSeconds(10);
 
-    /** Pages and logs that are followed at a time. */
+    /** The maximum number of concurrent page and log streams. */
     static final int STREAMS = 64;
 
-    /** Lines of a log that a page begins with. */
+    /** The number of past log lines that a page starts with. */
     static final long LOG_LINES = 200;
 
-    /** Characters of one line of a log. */
+    /** The maximum length of a log line, in characters. */
     static final int LOG_LINE = 8_000;
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The log of a service or task, as it comes. */
+/** Streams the log of a service or task to a page. */
 final class LogStream {
     private final ClusterClient client;
     private final String target;
@@ -28,8 +28,7 @@ final class LogStream {
         var question = new Requests.Logs(
                 "", List.of(target), true, Optional.empty(), Optional.empty(), Optional.of(Limits.LOG_LINES));
         try (var feed = client.logs(question, warning -> warn(stream, warning))) {
-            // A log may be silent for hours: a page that was closed meanwhile is noticed by this thread, which ends the
-            // feed.
+            // A log can be idle for hours, so this thread detects a closed page and closes the feed.
             var beats = Thread.ofVirtual().name("log-beats").start(() -> beat(stream, feed));
             try {
                 for (var line = feed.next(); line.isPresent(); line = feed.next()) {
@@ -60,7 +59,7 @@ final class LogStream {
         try {
             stream.send(Json.compact(new Fields().put("warning", Value.of(text)).value()));
         } catch (IOException gone) {
-            // The next line finds out as well.
+            // The next write fails too and ends the stream.
         }
     }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** What a page may ask for, as the command lines that do it. */
+/** Translates the page's actions to command lines. */
 final class Order {
     private static final Predicate<String> NAME =
             Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,200}").asMatchPredicate();
@@ -15,7 +15,7 @@ final class Order {
 
     private Order() {}
 
-    /** Empty for what no page of ours asks for. */
+    /** Returns empty for an unknown action or invalid arguments. */
     static Optional<List<String>> commandLine(Map<String, String> asked) {
         var name = asked.getOrDefault("name", "");
         var number = asked.getOrDefault("number", "");

@@ -1,6 +1,6 @@
 /**
- * The cluster as a page in the browser of whoever typed {@code stackctl dashboard}. {@link io.stackctl.cli.dashboard.DashboardServer} serves
- * it on this machine alone, and asks the cluster over the connection of that user.
+ * The web page of {@code stackctl dashboard}. {@link io.stackctl.cli.dashboard.DashboardServer} serves it on localhost
+ * only and queries the cluster over the user's own connection.
  */
 @NullMarked
 package io.stackctl.cli.dashboard;

@@ -3,7 +3,7 @@ package io.stackctl.cli.doctor;
 import io.stackctl.cli.client.NetworkState;
 import java.util.List;
 
-/** Whether there are addresses enough, for services and for networks. */
+/** Checks that there are enough free addresses for services and enough free subnets for networks. */
 public final class AddressChecks {
     private static final String CHECK = "addresses";
     private static final String POOLS = "pool use";
@@ -17,13 +17,12 @@ public final class AddressChecks {
                         CHECK,
                         "network " + network.name() + " (" + network.subnet() + ") has no free address for "
                                 + OverlapChecks.names(network.withoutAddress()),
-                        "names lead to the tasks themselves, and clients that keep an address lose it with the task: give the"
-                                + " network a larger subnet (ipam in the compose file), or take services off it"))
+                        "the service names resolve to task addresses, so a client that caches an address loses it " + "when the task stops: give the network a larger subnet (ipam in the compose file), or detach " + "services from it"))
                 .toList();
-        return full.isEmpty() ? List.of(Finding.ok(CHECK, "no network lacks addresses for services")) : full;
+        return full.isEmpty() ? List.of(Finding.ok(CHECK, "no network has run out of virtual IPs")) : full;
     }
 
-    /** {@code used} of {@code all} subnets that can be cut from the pools; older managers say 0 of 0. */
+    /** Checks how many of the pools' subnets are in use. Older managers report 0 of 0. */
     public static List<Finding> ofPools(List<String> pools, long used, long all) {
         if (all == 0) {
             return List.of();
@@ -35,6 +34,6 @@ public final class AddressChecks {
                         : Finding.warn(
                                 POOLS,
                                 text,
-                                "remove networks that nothing needs, or give new ones subnets outside the pool (ipam in the compose file)"));
+                                "remove unused networks, or give new networks subnets outside the pool (ipam in the compose file)"));
     }
 }

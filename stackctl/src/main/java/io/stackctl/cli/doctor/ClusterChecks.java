@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The cluster as its managers see it. */
+/** Checks the cluster as its managers report it. */
 public final class ClusterChecks {
     private final Responses.Nodes nodes;
 
@@ -19,16 +19,16 @@ public final class ClusterChecks {
         this.nodes = nodes;
     }
 
-    /** Whether a manager's port can be reached from here. */
+    /** Tests whether a manager's port is reachable from this host. */
     public interface Reach {
-        /** Why not is the message. {@code address}: HOST:PORT. */
+        /** Connects to {@code address} (HOST:PORT). The exception's message is the reason for a failure. */
         void connect(String address) throws IOException;
 
-        /** By a connection that is closed at once. */
+        /** Opens a TCP connection and closes it immediately. */
         static void byTcp(String address) throws IOException {
             int colon = address.lastIndexOf(':');
             if (colon < 0) {
-                throw new IOException("it has no port");
+                throw new IOException("the address has no port");
             }
             var host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
             try (var socket = new Socket()) {
@@ -62,20 +62,20 @@ public final class ClusterChecks {
         int all = managers().size();
         long there = managers().stream().filter(nodes::isReachable).count();
         int needed = all / 2 + 1;
-        var text = there + " of " + all + " managers are there, " + needed + " are needed";
+        var text = there + " of " + all + " managers are reachable, quorum is " + needed;
         if (nodes.leader().isEmpty()) {
             return Finding.fail(
-                    "managers", "nobody leads", "bring managers back; see cluster recover when they are lost");
+                    "managers", "the cluster has no leader", "start the managers that are down; if they are lost for good, see stackctl cluster recover");
         }
         if (there <= needed && all > 1) {
             return Finding.warn(
                     "managers",
-                    text + ": the loss of one more stops the cluster",
-                    all % 2 == 0 ? "have three or five managers" : "bring back those that are down, or replace them");
+                    text + ": if one more manager fails, the cluster loses quorum",
+                    all % 2 == 0 ? "run three or five managers" : "start or replace the managers that are down");
         }
         return all == 1
                 ? Finding.warn(
-                        "managers", "there is one manager", "add two: stackctl swarm join-token manager; take backups")
+                        "managers", "the cluster has only one manager", "add two managers (stackctl swarm join-token manager), and take backups")
                 : Finding.ok("managers", text);
     }
 
@@ -89,15 +89,18 @@ public final class ClusterChecks {
                                 + (node.status().message().isEmpty()
                                         ? ""
                                         : ": " + node.status().message()),
-                        "start the machine or its daemon, or take it out: " + removal(node)));
+                        "start the host or its daemon, or remove the node: " + removal(node)));
             }
         }
         return found.isEmpty()
-                ? List.of(Finding.ok("nodes", "none of " + nodes.nodes().size() + " is down"))
+                ? List.of(Finding.ok("nodes", "0 of " + nodes.nodes().size() + " nodes are down"))
                 : found;
     }
 
-    /** A manager is no longer one before it is removed; and a name that several nodes have says nothing. */
+    /**
+     * Returns the commands that remove the node. A manager must be demoted first, and an ambiguous hostname is replaced
+     * by the ID.
+     */
     private String removal(Node node) {
         boolean unique = nodes.nodes().stream()
                         .filter(other -> name(other).equals(name(node)))
@@ -115,7 +118,7 @@ public final class ClusterChecks {
                         "node " + name(node),
                         NodesBehind.explain(node),
                         node.description().syncError().isEmpty()
-                                ? "the node reported no cause; check its daemon's log for errors of nftables, the engine or the disk"
+                                ? "the node reported no cause; check its daemon's log for nftables, Docker Engine or disk errors"
                                 : "fix the cause on that node; its daemon retries automatically"))
                 .toList();
     }
@@ -126,8 +129,8 @@ public final class ClusterChecks {
                         && node.description().engine().isEmpty())
                 .map(node -> Finding.fail(
                         "node " + name(node),
-                        "its container engine does not answer",
-                        "start the engine on " + name(node)))
+                        "its Docker Engine is not responding",
+                        "start Docker Engine on " + name(node)))
                 .toList();
     }
 
@@ -141,20 +144,20 @@ public final class ClusterChecks {
                 .map(ClusterChecks::name)
                 .collect(Collectors.joining(", "));
         return behind.isEmpty()
-                ? Finding.ok("versions", "all daemons read the same formats")
-                : Finding.warn("versions", "older daemons on " + behind, "upgrade them, one machine at a time");
+                ? Finding.ok("versions", "all daemons support the same data formats")
+                : Finding.warn("versions", "older daemons on " + behind, "upgrade them, one node at a time");
     }
 
     private static Finding reached(Node manager, Reach reach) {
         var address = manager.status().address();
         try {
             reach.connect(address);
-            return Finding.ok("reach " + name(manager), address + " answers");
+            return Finding.ok("reach " + name(manager), address + " is reachable");
         } catch (IOException | IllegalArgumentException refused) {
             return Finding.fail(
                     "reach " + name(manager),
-                    address + " cannot be reached from here: " + refused.getMessage(),
-                    "start its daemon, or open its port in the firewall between the two");
+                    address + " is not reachable from this host: " + refused.getMessage(),
+                    "start the manager's daemon, or open its port in the firewall between the two hosts");
         }
     }
 

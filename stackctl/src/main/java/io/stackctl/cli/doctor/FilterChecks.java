@@ -4,7 +4,7 @@ import io.stackctl.cluster.Node;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether clients are led to published ports as the machines' own rules for incoming packets suggest. */
+/** Checks that each node's mode for published ports suits its host's firewall rules for incoming traffic. */
 public final class FilterChecks {
     private static final String CHECK = "published ports";
 
@@ -20,20 +20,19 @@ public final class FilterChecks {
                     found.add(
                             Finding.warn(
                                     CHECK,
-                                    host + " filters what comes in (" + path.filter()
-                                            + "), but not what comes to published ports",
-                                    "to have its rules count for them too, run there: stackctl swarm update --published-ports proxy"));
+                                    host + " filters incoming traffic (" + path.filter() + "), but traffic to published ports bypasses the filter",
+                                    "to apply its firewall rules to published ports, run on that node: stackctl swarm update " + "--published-ports proxy"));
                 } else if (!filters && path.ports().equals("proxy")) {
                     found.add(
                             Finding.warn(
                                     CHECK,
-                                    host + " filters nothing that comes in, and leads clients to tasks by a proxy",
-                                    "for tasks to see the addresses of clients, run there: stackctl swarm update --published-ports nftables"));
+                                    host + " does not filter incoming traffic, but routes published ports through a proxy",
+                                    "to let tasks see client addresses, run on that node: stackctl swarm update --published-ports nftables"));
                 }
             });
         }
         return found.isEmpty()
-                ? List.of(Finding.ok(CHECK, "clients reach them as the rules of the machines say"))
+                ? List.of(Finding.ok(CHECK, "each node routes published ports in a way that suits its firewall rules"))
                 : found;
     }
 }

@@ -1,19 +1,19 @@
 package io.stackctl.cli.doctor;
 
 /**
- * What one check found.
+ * The result of one check.
  *
- * @param check what was looked at, in a word or two
- * @param text what was found
- * @param remedy what helps; empty where all is well
+ * @param check the short name of the check
+ * @param text what the check found
+ * @param remedy how to fix the problem; empty if the check passed
  */
 public record Finding(Level level, String check, String text, String remedy) {
-    /** How bad it is. */
+    /** The severity of a finding. */
     public enum Level {
         OK,
-        /** It works, and will not always. */
+        /** Works now, but may fail later. */
         WARN,
-        /** It does not work. */
+        /** Does not work. */
         FAIL
     }
 

@@ -17,14 +17,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The daemon's data folder: its disk, who may read it, and the certificate in it. */
+/** Checks the daemon's data directory: its disk, its permissions and the node certificate. */
 public final class FolderChecks {
     private static final String CHECK = "data folder";
     private static final String END = "-----END CERTIFICATE-----";
     private static final String WORKER = "OU=swarm-worker";
     private static final String DAMAGED =
-            "bring it back from a copy; else a worker leaves the swarm and joins again, and so does a manager while others"
-                    + " lead: with the last manager goes all that the swarm knows";
+            "restore the file from a copy; otherwise leave the swarm and join it again. Do that on a " + "manager only while another manager is the leader: if the last manager leaves, all cluster " + "state is lost";
 
     private final Path folder;
     private final Instant now;
@@ -37,14 +36,14 @@ public final class FolderChecks {
     public List<Finding> run() {
         if (!Files.isReadable(folder) || !Files.isWritable(folder)) {
             return List.of(Finding.warn(
-                    CHECK, folder + " cannot be read by this user", "run stackctl doctor as root to look at it"));
+                    CHECK, folder + " is not accessible to this user", "run stackctl doctor as root to check it"));
         }
         var found = new ArrayList<Finding>();
         try {
             found.add(space(Files.getFileStore(folder).getUsableSpace()));
             found.add(sync());
         } catch (IOException failure) {
-            found.add(Finding.fail(CHECK, folder + " cannot be written: " + failure.getMessage(), "see to its disk"));
+            found.add(Finding.fail(CHECK, "cannot write to " + folder + ": " + failure.getMessage(), "check the disk that holds this directory"));
         }
         var key = folder.resolve("raft/key");
         if (Files.exists(key)) {
@@ -58,12 +57,12 @@ public final class FolderChecks {
     }
 
     private Finding space(long free) {
-        var text = (free >> 20) + " MiB are free for " + folder;
+        var text = (free >> 20) + " MiB free for " + folder;
         if (free < Limits.FREE_FAIL) {
-            return Finding.fail("disk space", text, "make room: the daemon stops when the disk is full");
+            return Finding.fail("disk space", text, "free up disk space: the daemon stops when the disk is full");
         }
         return free < Limits.FREE_WARN
-                ? Finding.warn("disk space", text, "make room before the disk is full: the daemon stops then")
+                ? Finding.warn("disk space", text, "free up disk space soon: the daemon stops when the disk is full")
                 : Finding.ok("disk space", text);
     }
 
@@ -82,9 +81,9 @@ public final class FolderChecks {
         }
         Arrays.sort(took);
         var slow = Duration.ofNanos(took[took.length - 2]);
-        var text = "a synced write takes " + slow.toMillis() + " ms";
+        var text = "a write with fsync takes " + slow.toMillis() + " ms";
         return slow.compareTo(Limits.SYNC_WARN) > 0
-                ? Finding.warn("disk speed", text, "put " + folder + " on a faster disk: each change waits for it")
+                ? Finding.warn("disk speed", text, "move " + folder + " to a faster disk: every change to the cluster waits for such a write")
                 : Finding.ok("disk speed", text);
     }
 
@@ -93,10 +92,10 @@ public final class FolderChecks {
             var allowed = Files.getPosixFilePermissions(key);
             allowed.removeAll(List.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE));
             return allowed.isEmpty()
-                    ? Finding.ok("permissions", "only its owner reads the key of the log")
-                    : Finding.fail("permissions", "others may read " + key, "chmod 600 " + key);
+                    ? Finding.ok("permissions", "only its owner can read the Raft log's encryption key")
+                    : Finding.fail("permissions", "other users can access " + key, "chmod 600 " + key);
         } catch (IOException failure) {
-            return Finding.warn("permissions", key + ": " + failure.getMessage(), "look at it by hand");
+            return Finding.warn("permissions", key + ": " + failure.getMessage(), "check the file's permissions manually");
         }
     }
 
@@ -106,7 +105,7 @@ public final class FolderChecks {
             int begin = text.indexOf("-----BEGIN CERTIFICATE-----");
             int end = text.indexOf(END, Math.max(0, begin));
             if (begin < 0 || end < 0) {
-                return Finding.fail("certificate", file + " holds none", DAMAGED);
+                return Finding.fail("certificate", file + " contains no certificate", DAMAGED);
             }
             InputStream pem = new java.io.ByteArrayInputStream(
                     text.substring(begin, end + END.length()).getBytes(java.nio.charset.StandardCharsets.US_ASCII));
@@ -114,13 +113,13 @@ public final class FolderChecks {
             boolean worker = own.getSubjectX500Principal().getName().contains(WORKER);
             return certificate(own.getNotAfter().toInstant(), worker);
         } catch (IOException | CertificateException damaged) {
-            return Finding.fail("certificate", file + " cannot be read: " + damaged.getMessage(), DAMAGED);
+            return Finding.fail("certificate", "cannot read " + file + ": " + damaged.getMessage(), DAMAGED);
         }
     }
 
     Finding certificate(Instant until, boolean worker) {
         var left = Duration.between(now, until);
-        var text = "holds until " + until;
+        var text = "valid until " + until;
         if (left.isNegative()) {
             return Finding.fail("certificate", "expired at " + until, renewal(worker));
         }
@@ -128,18 +127,14 @@ public final class FolderChecks {
                 ? Finding.warn(
                         "certificate",
                         text,
-                        "its renewal is overdue, or its life is set short: the daemon's log says why")
+                        "renewal is overdue, or the certificate lifetime is configured to be short; check the " + "daemon's log for the cause")
                 : Finding.ok("certificate", text);
     }
 
-    /** Never to leave: a worker would lose its containers, and the last manager everything. */
+    /** Never advises leaving the swarm: a worker would lose its containers, and the last manager all cluster state. */
     private static String renewal(boolean worker) {
         return worker
-                ? "run here, with the token of `stackctl swarm join-token worker`: stackctl swarm join --token TOKEN"
-                        + " MANAGER:2377. The node stays what it is and keeps its containers"
-                : "let the daemon run: this manager makes itself another, a locked one after `stackctl swarm unlock`. Where"
-                        + " an external CA signs, run here, with the token of `stackctl swarm join-token manager`: stackctl"
-                        + " swarm join --token TOKEN MANAGER:2377. Do not leave the swarm for it: with the last manager goes"
-                        + " all that it knows";
+                ? "get a token with `stackctl swarm join-token worker`, then run on this node: stackctl swarm " + "join --token TOKEN MANAGER:2377. The node keeps its identity and its containers"
+                : "keep the daemon running: this manager issues itself a new certificate (if it is locked, " + "after `stackctl swarm unlock`). With an external CA, get a token with `stackctl swarm " + "join-token manager`, then run on this node: stackctl swarm join --token TOKEN MANAGER:2377. " + "Do not leave the swarm: if the last manager leaves, all cluster state is lost";
     }
 }

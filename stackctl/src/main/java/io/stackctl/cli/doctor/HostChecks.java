@@ -4,14 +4,14 @@ import io.stackctl.cli.client.NodeHosts;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What on the machines of the cluster stands in the way of connections to containers. */
+/** Checks the cluster's hosts for anything that blocks connections to containers. */
 public final class HostChecks {
-    /** Its name among the findings. */
+    /** The name of this check in the findings. */
     public static final String CHECK = "ports and firewalls";
 
     private HostChecks() {}
 
-    /** {@code hosts}: those of so many {@code nodes} that answered. */
+    /** Checks the {@code hosts} that responded, out of {@code nodes} nodes in total. */
     public static List<Finding> of(List<NodeHosts.Host> hosts, int nodes) {
         var found = new ArrayList<Finding>();
         for (var host : hosts) {
@@ -20,31 +20,28 @@ public final class HostChecks {
                             port -> found.add(
                                     Finding.warn(
                                             CHECK,
-                                            "on " + host.name() + " the published " + port,
-                                            "that program keeps it, and no task of the service starts there: stop it, or publish another port")));
+                                            "on " + host.name() + ", published " + port,
+                                            "that program keeps the port, so no task of the service starts on that node: stop the " + "program, or publish another port")));
             host.dropping()
                     .forEach(chain -> found.add(Finding.warn(
                             CHECK,
-                            "on " + host.name() + " " + chain,
-                            "make this the first rule of that chain: " + host.acceptRule())));
+                            "on " + host.name() + ", " + chain,
+                            "insert this as the first rule of that chain: " + host.acceptRule())));
             host.closeWait()
                     .filter(time -> time.compareTo(Limits.CLOSE_WAIT) < 0)
                     .ifPresent(time -> found.add(Finding.warn(
                             CHECK,
-                            "the kernel of " + host.name()
-                                    + " has no timeouts of single connections: a client that closes its side gets no answer later than "
-                                    + time.toSeconds() + " s",
-                            "run there: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait="
-                                    + Limits.CLOSE_WAIT.toSeconds())));
+                            "the kernel of " + host.name() + " does not support per-connection timeouts: a client that half-closes its connection loses " + "any response that takes longer than " + time.toSeconds() + " s",
+                            "run on that node: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait=" + Limits.CLOSE_WAIT.toSeconds())));
             host.connectionsRefused()
                     .ifPresent(words -> found.add(Finding.warn(
                             CHECK,
-                            "on " + host.name() + " connections stay with tasks that have left: " + words,
-                            "run there: modprobe nf_conntrack_netlink")));
+                            "on " + host.name() + ", connections cannot be moved away from tasks that have left the load balancer: " + words,
+                            "run on that node: modprobe nf_conntrack_netlink")));
         }
         return found.isEmpty()
                 ? List.of(Finding.ok(
-                        CHECK, hosts.size() + " of " + nodes + " nodes have looked, and found nothing in the way"))
+                        CHECK, hosts.size() + " of " + nodes + " nodes checked; no port conflicts or blocking rules found"))
                 : found;
     }
 }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether every machine gives containers IPv6 addresses, where there are networks that have some. */
+/** Checks that every node gives containers IPv6 addresses, if any network has IPv6 enabled. */
 public final class Ipv6Checks {
     private static final String CHECK = "ipv6";
 
@@ -29,20 +29,20 @@ public final class Ipv6Checks {
                                 CHECK,
                                 "containers on " + node.description().hostname() + " have no IPv6 address on "
                                         + OverlapChecks.names(wanting) + ": " + why(node),
-                                "others reach them by IPv4, and names lead there; take the reason away, and the next tasks have one"));
+                                "their names resolve to IPv4 addresses, so they remain reachable over IPv4; fix the cause, " + "and new tasks get an IPv6 address"));
             }
         }
         return found.isEmpty()
-                ? List.of(Finding.ok(CHECK, "all machines give containers the addresses of their networks"))
+                ? List.of(Finding.ok(CHECK, "all nodes give containers IPv6 addresses on networks that have IPv6 enabled"))
                 : found;
     }
 
     private static String why(Node node) {
         Optional<DataPath> path = node.description().dataPath();
         return path.isEmpty()
-                ? "the machine has no part in networks over several nodes"
+                ? "the node does not take part in multi-node overlay networks"
                 : path.map(DataPath::ipv6Obstacle)
                         .filter(obstacle -> !obstacle.isEmpty())
-                        .orElse("its daemon is of an older version");
+                        .orElse("its daemon is an older version");
     }
 }

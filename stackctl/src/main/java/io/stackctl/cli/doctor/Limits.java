@@ -2,34 +2,37 @@ package io.stackctl.cli.doctor;
 
 import java.time.Duration;
 
-/** Every bound of the checks. */
+/** Thresholds and timeouts of the checks. */
 final class Limits {
     private Limits() {}
 
-    /** Free bytes of the data folder's disk, below which is warned, */
+    /** Free bytes on the data directory's disk below which the check warns. */
     static final long FREE_WARN = 2L << 30;
 
-    /** and below which the daemon will stop soon. */
+    /** Free bytes below which the check fails, because the daemon will stop soon. */
     static final long FREE_FAIL = 64L << 20;
 
-    /** The time of one small synced write above which each change of the cluster is slow. */
+    /** The latency of a small write with fsync above which every cluster change is slow. */
     static final Duration SYNC_WARN = Duration.ofMillis(50);
 
-    /** Synced writes that are made; the slowest but one counts. */
+    /** The number of writes that are timed. The second slowest counts. */
     static final int SYNCS = 5;
 
-    /** The life of a certificate that is left below which its renewal has failed for long. */
+    /** The remaining certificate lifetime below which renewal must have been failing for a long time. */
     static final Duration CERTIFICATE_WARN = Duration.ofDays(7);
 
-    /** How far clocks may be apart; the daemon's bound for a warning. */
+    /** The maximum clock skew; the daemon warns at the same threshold. */
     static final Duration CLOCKS = Duration.ofSeconds(5);
 
-    /** How long a connect to a manager may take. */
+    /** The timeout for connecting to a manager. */
     static final Duration CONNECT = Duration.ofSeconds(2);
 
-    /** How long a client that has closed its side may wait for the answer; what daemons set where the kernel lets them. */
+    /**
+     * How long a client may wait for a response on a half-closed connection. Daemons set this value where the kernel
+     * supports it.
+     */
     static final Duration CLOSE_WAIT = Duration.ofHours(12);
 
-    /** Of a hundred subnets of the pools, how many are in use when it is warned. */
+    /** The percentage of the pools' subnets in use at which the check warns. */
     static final int POOL_WARN_PERCENT = 90;
 }

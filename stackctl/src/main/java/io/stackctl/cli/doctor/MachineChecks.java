@@ -6,18 +6,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the kernel and the daemon's surroundings offer. */
+/** Checks the kernel's features and the daemon's supervisor on this host. */
 public final class MachineChecks {
     private final Path proc;
     private final Path sys;
 
-    /** {@code proc} and {@code sys}: where the kernel tells of itself. */
+    /** Reads procfs and sysfs at {@code proc} and {@code sys}. */
     public MachineChecks(Path proc, Path sys) {
         this.proc = proc;
         this.sys = sys;
     }
 
-    /** {@code daemon}: its process on this machine. */
+    /** Runs the checks. {@code daemon} is the PID of the local daemon. */
     public List<Finding> run(long daemon) {
         var found = new ArrayList<Finding>();
         found.add(
@@ -26,24 +26,24 @@ public final class MachineChecks {
                         : Finding.fail(
                                 "cgroups",
                                 "nothing is mounted at /sys/fs/cgroup",
-                                "mount cgroup2 there: containers cannot be started"));
+                                "mount cgroup2 there; containers cannot start without it"));
         found.add(
                 read(proc.resolve("filesystems")).contains("\toverlay")
-                        ? Finding.ok("overlay", "the kernel has the file system of the engine's images")
+                        ? Finding.ok("overlay", "the kernel supports the overlay file system, which Docker Engine uses for images")
                         : Finding.warn(
                                 "overlay",
-                                "the kernel does not list the file system overlay",
-                                "modprobe overlay; without it the engine copies whole images"));
-        found.add(module("bridge", "networks of containers"));
+                                "the kernel does not list the overlay file system",
+                                "run modprobe overlay; without it, Docker Engine copies whole images"));
+        found.add(module("bridge", "container networks"));
         found.add(
                 Files.isDirectory(proc.resolve("sys/net/netfilter"))
                                 || module("nf_tables").level() == Finding.Level.OK
                                 || module("ip_tables").level() == Finding.Level.OK
-                        ? Finding.ok("packet filter", "nf_tables or ip_tables is there")
+                        ? Finding.ok("packet filter", "nf_tables or ip_tables is available")
                         : Finding.warn(
                                 "packet filter",
                                 "neither nf_tables nor ip_tables is loaded",
-                                "modprobe nf_tables: containers reach the world by it"));
+                                "run modprobe nf_tables; containers need it for outbound traffic"));
         found.add(forwarding());
         found.add(supervisor(daemon));
         return List.copyOf(found);
@@ -56,7 +56,7 @@ public final class MachineChecks {
     private Finding module(String name, String use) {
         return Files.isDirectory(sys.resolve("module").resolve(name))
                 ? Finding.ok(name, "loaded")
-                : Finding.warn(name, "the module is not loaded", "modprobe " + name + ": " + use + " need it");
+                : Finding.warn(name, "the kernel module is not loaded", "run modprobe " + name + "; " + use + " need it");
     }
 
     private Finding forwarding() {
@@ -65,24 +65,24 @@ public final class MachineChecks {
                 : Finding.warn(
                         "forwarding",
                         "net.ipv4.ip_forward is off",
-                        "sysctl net.ipv4.ip_forward=1: containers reach the world by it; the engine sets it when it starts");
+                        "run sysctl net.ipv4.ip_forward=1; containers need it for outbound traffic, and Docker Engine " + "sets it at startup");
     }
 
-    /** systemd gives what it starts an id; other supervisors are recognised as their parent, which is not process 1. */
+    /**
+     * Recognizes systemd supervision by the invocation ID in the daemon's environment and the unit name in its cgroup.
+     */
     private Finding supervisor(long daemon) {
         var environment = read(proc.resolve(Long.toString(daemon)).resolve("environ"));
         var group = read(proc.resolve(Long.toString(daemon)).resolve("cgroup"));
         boolean supervised = environment.contains("INVOCATION_ID=") && group.contains("stackd.service");
         return supervised
-                ? Finding.ok("supervisor", "systemd starts the daemon again (stackd.service)")
+                ? Finding.ok("supervisor", "systemd restarts the daemon (stackd.service)")
                 : Finding.warn(
                         "supervisor",
-                        "process " + daemon + " is not run by the unit stackd.service",
+                        "process " + daemon + " is not managed by the stackd.service unit",
                         read(proc.resolve("1/comm")).strip().equals("systemd")
-                                ? "install packaging/systemd/stackd.service: after a crash or a reboot nobody starts the"
-                                        + " daemon"
-                                : "have something start stackd: after a crash or a reboot nobody does, unless you run"
-                                        + " stackctl swarm init");
+                                ? "install packaging/systemd/stackd.service; otherwise the daemon is not restarted after a " + "crash or reboot"
+                                : "run stackd under a supervisor; otherwise it stays down after a crash or reboot until you run " + "stackctl swarm init");
     }
 
     private static boolean isEmpty(Path folder) {

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the managers see of each other: the ways between them, their clocks, and how far each is. */
+/** Checks connectivity, clock skew and replication lag between managers. */
 public final class ManagerChecks {
     private final Responses.Nodes nodes;
     private final Diagnosis first;
     private final Diagnosis second;
 
-    /** {@code second}: made a moment after {@code first}. */
+    /** Compares two diagnoses; {@code second} must be taken shortly after {@code first}. */
     public ManagerChecks(Responses.Nodes nodes, Diagnosis first, Diagnosis second) {
         this.nodes = nodes;
         this.first = first;
@@ -46,7 +46,7 @@ public final class ManagerChecks {
             if (manager.safeMode()) {
                 found.add(Finding.fail(
                         "safe mode of " + name(manager.node()),
-                        "while this manager leads, nothing is reconciled",
+                        "nothing is reconciled while this manager is the leader",
                         "restart its stackd without --safe-mode"));
             }
         }
@@ -67,7 +67,7 @@ public final class ManagerChecks {
         return second.others().isEmpty()
                 ? List.of()
                 : List.of(
-                        Finding.ok("ways", "each of " + (second.others().size() + 1) + " managers reaches the others"));
+                        Finding.ok("ways", "all " + (second.others().size() + 1) + " managers can reach each other"));
     }
 
     private void closed(Diagnosis from, List<Finding> found) {
@@ -76,7 +76,7 @@ public final class ManagerChecks {
                 found.add(Finding.fail(
                         "way " + name(from.node()) + " to " + name(other.node()),
                         other.problem(),
-                        "start the daemon on " + name(other.node()) + ", or open its port for " + name(from.node())));
+                        "start the daemon on " + name(other.node()) + ", or open its port to " + name(from.node())));
             }
         }
     }
@@ -93,7 +93,7 @@ public final class ManagerChecks {
         sessions(second, found);
         second.others().forEach(other -> other.reply().ifPresent(reply -> sessions(reply, found)));
         return found.isEmpty()
-                ? List.of(Finding.ok("clocks", "they differ by less than " + Limits.CLOCKS.toSeconds() + " s"))
+                ? List.of(Finding.ok("clocks", "clocks differ by less than " + Limits.CLOCKS.toSeconds() + " s"))
                 : found;
     }
 
@@ -109,13 +109,12 @@ public final class ManagerChecks {
         if (!told && Duration.between(at, there).abs().compareTo(Limits.CLOCKS) > 0) {
             found.add(Finding.warn(
                     check,
-                    "it says " + there.truncatedTo(ChronoUnit.SECONDS) + " when that of " + name(node) + " says "
-                            + at.truncatedTo(ChronoUnit.SECONDS),
-                    "run a time service on both: certificates fail when clocks are 30 minutes apart"));
+                    "its clock read " + there.truncatedTo(ChronoUnit.SECONDS) + " when the clock of " + name(node) + " read " + at.truncatedTo(ChronoUnit.SECONDS),
+                    "synchronize the clocks of both hosts with a time service: certificate checks fail when " + "clocks are 30 minutes apart"));
         }
     }
 
-    /** Who has not come in a moment to where the leader was before. */
+    /** Finds managers that, in the second diagnosis, have not reached the revision that the leader had in the first. */
     private List<Finding> lag() {
         var before = revisions(first);
         long led = before.getOrDefault(nodes.leader(), 0L);
@@ -124,8 +123,8 @@ public final class ManagerChecks {
             if (revision < led) {
                 behind.add(Finding.warn(
                         "log of " + name(node),
-                        "at revision " + revision + ", and the leader was at " + led + " a moment ago",
-                        "look at its disk and its network: it answers late, and helps no majority"));
+                        "at revision " + revision + ", but the leader was already at " + led + " a moment ago",
+                        "check its disk and network: it responds slowly and does not help to reach a quorum"));
             }
         });
         if (!behind.isEmpty()) {

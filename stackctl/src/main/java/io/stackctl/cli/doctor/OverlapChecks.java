@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Whether networks of containers have addresses that machines of the cluster have or reach themselves. */
+/** Checks for container networks that overlap the nodes' own addresses or routes. */
 public final class OverlapChecks {
     private static final String CHECK = "subnets";
     private static final String RANGE = "addresses between nodes";
@@ -35,21 +35,20 @@ public final class OverlapChecks {
                 (route, users) -> found.add(
                         Finding.warn(
                                 CHECK,
-                                "%s %s %s, which %s %s to"
+                                "%s %s %s, to which %s %s"
                                         .formatted(
                                                 names(users.networks),
-                                                users.networks.size() == 1 ? "has addresses of" : "have addresses of",
+                                                users.networks.size() == 1 ? "overlaps" : "overlap",
                                                 route,
                                                 names(users.nodes),
                                                 users.nodes.size() == 1 ? "has a route" : "have a route"),
-                                "what has these addresses there is not reached from machines with the network: remove the stack and deploy it"
-                                        + " again, for the cluster takes a free subnet where there is one, or give it one (ipam in the compose file)")));
+                                "nodes that have the network cannot reach the hosts in that range: remove the stack and " + "deploy it again, so that the cluster picks a free subnet if there is one, or set a subnet " + "(ipam in the compose file)")));
         return found.isEmpty()
-                ? List.of(Finding.ok(CHECK, "no network has addresses that a machine has or reaches itself"))
+                ? List.of(Finding.ok(CHECK, "no network overlaps a node's own addresses or routes"))
                 : found;
     }
 
-    /** {@code range}: from which nodes have their addresses between each other. */
+    /** Checks {@code range}, from which nodes get their node-to-node addresses. */
     public static Finding ofRange(Subnet range, List<Node> nodes, List<NetworkState> networks) {
         var users = new ArrayList<String>();
         for (var node : nodes) {
@@ -69,7 +68,7 @@ public final class OverlapChecks {
                 : Finding.warn(
                         RANGE,
                         range + " is in use: " + names(users),
-                        "take a range that is free: stackctl swarm update --data-path-range RANGE");
+                        "choose an unused range: stackctl swarm update --data-path-range RANGE");
     }
 
     private static void look(String network, Subnet subnet, Node node, List<Finding> found, Map<Subnet, Users> routes) {
@@ -79,9 +78,8 @@ public final class OverlapChecks {
             found.add(
                     Finding.fail(
                             CHECK,
-                            "network " + network + " (" + subnet + ") has the address " + own.get() + " of " + host,
-                            "machines with the network do not reach " + host
-                                    + " by it: remove the stack and deploy it again with another subnet (ipam in the compose file)"));
+                            "network " + network + " (" + subnet + ") contains the address " + own.get() + " of " + host,
+                            "nodes that have the network cannot reach " + host + " at that address: remove the stack and deploy it again with another subnet (ipam in the compose file)"));
             return;
         }
         node.description().networks().routeInto(subnet).ifPresent(route -> {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether the machine has routes of its own to where containers get their addresses from. */
+/** Checks whether this host has routes that overlap the address pools for container networks. */
 public final class RouteChecks {
     private static final int INTERFACE = 0;
     private static final int TARGET = 1;
@@ -20,7 +20,7 @@ public final class RouteChecks {
     private final Path proc;
     private final Path sys;
 
-    /** {@code proc} and {@code sys}: where the kernel tells of itself. */
+    /** Reads procfs and sysfs at {@code proc} and {@code sys}. */
     public RouteChecks(Path proc, Path sys) {
         this.proc = proc;
         this.sys = sys;
@@ -28,23 +28,22 @@ public final class RouteChecks {
 
     private record Route(String device, Subnet target) {}
 
-    /** {@code pools}: such as 10.0.0.0/8. */
+    /** Checks {@code pools}, given in CIDR notation such as 10.0.0.0/8. */
     public Finding run(List<String> pools) {
         var found = new ArrayList<String>();
         for (var route : routes()) {
             for (var pool : pools) {
                 if (Subnet.parse(pool).filter(own -> overlap(own, route.target)).isPresent()) {
-                    found.add(route.target + " on " + route.device + " lies in " + pool);
+                    found.add(route.target + " on " + route.device + " overlaps " + pool);
                 }
             }
         }
         return found.isEmpty()
-                ? Finding.ok("address pool", "no route of this machine leads into " + String.join(", ", pools))
+                ? Finding.ok("address pool", "no route on this host overlaps " + String.join(", ", pools))
                 : Finding.warn(
                         "address pool",
                         String.join("; ", found),
-                        "a network of containers may take these addresses: give networks subnets that are free (ipam in the"
-                                + " compose file); a new swarm takes another pool with swarm init --default-addr-pool");
+                        "a container network may be allocated these addresses: give networks unused subnets (ipam in " + "the compose file); for a new swarm, choose another pool with swarm init --default-addr-pool");
     }
 
     private static boolean overlap(Subnet one, Subnet other) {
@@ -52,7 +51,9 @@ public final class RouteChecks {
         return new Subnet(one.base(), prefix).equals(new Subnet(other.base(), prefix));
     }
 
-    /** Without the way to the world, and without bridges: those are of networks of containers. */
+    /**
+     * Returns the host's routes, except the default route and routes over bridges, which belong to container networks.
+     */
     private List<Route> routes() {
         try {
             var lines = Files.readAllLines(proc.resolve("net/route"), StandardCharsets.ISO_8859_1);

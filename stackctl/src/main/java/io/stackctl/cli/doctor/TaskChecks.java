@@ -3,7 +3,7 @@ package io.stackctl.cli.doctor;
 import io.stackctl.cli.listing.TaskRows;
 import java.util.List;
 
-/** Tasks that run all the same, but not as their service asks. */
+/** Reports tasks that are running, but not as their service specifies. */
 public final class TaskChecks {
     private TaskChecks() {}
 
@@ -12,7 +12,7 @@ public final class TaskChecks {
                 .map(warning -> Finding.warn(
                         "tasks",
                         warning.names() + ": " + warning.text(),
-                        "give their nodes what is missing, or take it out of the service"))
+                        "provide the missing feature on those nodes, or remove the setting from the service"))
                 .toList();
     }
 }

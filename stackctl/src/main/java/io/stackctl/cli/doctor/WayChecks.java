@@ -15,13 +15,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What keeps packets from passing between machines. Each trouble is told once, of the machine that most of the ways have
- * in common, and not of each way.
+ * Checks connectivity between nodes. Each problem is reported once, for the node that most of the failing paths have in
+ * common, not once per path.
  */
 public final class WayChecks {
     private static final String CHECK = "packets between containers";
 
-    /** What a packet grows by on its way between machines. */
+    /** The encapsulation overhead of a packet between nodes, in bytes. */
     private static final int TUNNEL = 50;
 
     private final Map<String, Node> nodes;
@@ -35,7 +35,7 @@ public final class WayChecks {
         this.found = found;
     }
 
-    /** The machine that the ways have in common, and those at their other ends. */
+    /** A group of failing network paths and the node that they have in common. */
     private record Trouble(String machine, List<Way> ways) {
         TreeSet<String> others() {
             return ways.stream().map(this::other).collect(Collectors.toCollection(TreeSet::new));
@@ -60,8 +60,8 @@ public final class WayChecks {
                 .filter(member -> !member.problem().isEmpty())
                 .forEach(member -> findings.add(Finding.warn(
                         CHECK,
-                        name(member.node()) + " was not tried: " + member.problem(),
-                        "look at its daemon's log; the machine needs iproute2, nftables, and VXLAN in its kernel")));
+                        name(member.node()) + " was not tested: " + member.problem(),
+                        "check its daemon's log; the host needs iproute2, nftables and kernel support for VXLAN")));
         troubles(way -> way.tunnel() && !way.answered()).forEach(trouble -> findings.add(lost(trouble)));
         troubles(way -> way.answered() && way.passes() < way.mtu()).forEach(trouble -> findings.add(small(trouble)));
         troubles(way -> way.answered()
@@ -71,7 +71,7 @@ public final class WayChecks {
         troubles(Way::silent).forEach(trouble -> findings.add(silent(trouble)));
         if (findings.isEmpty()) {
             findings.add(
-                    Finding.ok(CHECK, "they pass on each of " + found.ways().size() + " ways, also large ones"));
+                    Finding.ok(CHECK, "packets, including large ones, pass on all " + found.ways().size() + " network paths"));
         }
         return findings;
     }
@@ -84,10 +84,13 @@ public final class WayChecks {
                 "daemon of " + name(to),
                 ways.getFirst().daemonProblem() + ", as seen from "
                         + names(ways.stream().map(Way::from).collect(Collectors.toCollection(TreeSet::new))),
-                "open that TCP port on " + name(to) + " for the other machines of the cluster")));
+                "open that TCP port on " + name(to) + " to the other nodes")));
     }
 
-    /** Takes the machine with the most such ways, then of those that are left the next one. */
+    /**
+     * Groups the failing paths greedily: the node with the most failing paths first, then the same for the remaining
+     * paths.
+     */
     private List<Trouble> troubles(Predicate<Way> bad) {
         var left = new ArrayList<>(found.ways().stream().filter(bad).toList());
         var troubles = new ArrayList<Trouble>();
@@ -110,26 +113,23 @@ public final class WayChecks {
         return troubles;
     }
 
-    /** Of a packet that came and whose answer did not, the way back is the trouble. */
+    /** If a packet arrived but its response did not, the return path is at fault. */
     private Finding lost(Trouble trouble) {
         var machine = name(trouble.machine());
         var others = names(trouble.others());
         boolean in = trouble.all(way -> way.arrives() == way.from().equals(trouble.machine()));
         boolean out = trouble.all(way -> way.arrives() == way.to().equals(trouble.machine()));
         var text = in
-                ? "what " + others + " send to UDP port " + port + " of " + machine + " does not arrive"
+                ? "packets from " + others + " to UDP port " + port + " of " + machine + " do not arrive"
                 : out
-                        ? "what " + machine + " sends to UDP port " + port + " of " + others + " does not arrive"
+                        ? "packets from " + machine + " to UDP port " + port + " of " + others + " do not arrive"
                         : "UDP port " + port + " is closed between " + machine + " and " + others;
         return Finding.fail(
                 CHECK,
                 text,
                 in
-                        ? "open it on " + machine + " for " + addresses(trouble.others())
-                                + ", in its firewall and in that of the provider"
-                        : "open it for " + addresses(new TreeSet<>(List.of(trouble.machine()))) + " on " + others
-                                + ", and on " + machine + " for them, in firewalls of machines and provider;"
-                                + " behind NAT give an address that the others reach: swarm join --data-path-addr");
+                        ? "open the port on " + machine + " to " + addresses(trouble.others()) + ", in both the host's and the provider's firewall"
+                        : "open the port on " + others + " to " + addresses(new TreeSet<>(List.of(trouble.machine()))) + ", and on " + machine + " to those nodes, in both the hosts' and the provider's firewalls; behind NAT, specify an " + "address that the other nodes can reach: swarm join --data-path-addr");
     }
 
     private Finding small(Trouble trouble) {
@@ -139,21 +139,15 @@ public final class WayChecks {
                 .orElseThrow();
         return Finding.fail(
                 CHECK,
-                "between " + name(trouble.machine()) + " and " + names(trouble.others()) + " those of more than "
-                        + passes + " bytes are lost, and connections hang",
-                "something on the way takes only " + (passes + TUNNEL) + " bytes: set the MTU of the network card of "
-                        + name(trouble.machine()) + " to that, and make the networks anew, or give them driver_opts"
-                        + " com.docker.network.driver.mtu: \"" + passes + "\" in the compose file");
+                "packets larger than " + passes + " bytes are lost between " + name(trouble.machine()) + " and " + names(trouble.others()) + ", so connections hang",
+                "the path MTU is only " + (passes + TUNNEL) + " bytes: set the MTU of the network interface of " + name(trouble.machine()) + " to that value and recreate the networks, or give them driver_opts com.docker.network.driver.mtu: \"" + passes + "\" in the compose file");
     }
 
     private Finding hangs(Trouble trouble) {
         return Finding.fail(
                 CHECK,
-                "datagrams pass between " + name(trouble.machine()) + " and " + names(trouble.others())
-                        + ", and TCP does not (" + trouble.ways().getFirst().streamProblem() + ")",
-                "network cards of virtual machines may write wrong checksums into VXLAN packets; try on "
-                        + name(trouble.machine()) + ": ethtool -K DEVICE tx-checksum-ip-generic off; or another"
-                        + " port for all nodes: swarm update --data-path-port");
+                "UDP works between " + name(trouble.machine()) + " and " + names(trouble.others()) + ", but TCP does not (" + trouble.ways().getFirst().streamProblem() + ")",
+                "network interfaces of virtual machines can write bad checksums into VXLAN packets; try this on " + name(trouble.machine()) + ": ethtool -K DEVICE tx-checksum-ip-generic off; or change the port for all nodes: swarm " + "update --data-path-port");
     }
 
     private Finding silent(Trouble trouble) {
@@ -161,11 +155,8 @@ public final class WayChecks {
         var others = names(trouble.others());
         return Finding.fail(
                 "encrypted networks",
-                "nothing passes between " + machine + " and " + others + ": UDP port " + found.wireguardPort()
-                        + " is closed between them, or another program has it",
-                "open it on " + machine + " for " + addresses(trouble.others()) + ", and there for " + machine
-                        + ", in firewalls of machines and provider; \"ss -ulpn\" on a machine names the program that has it;"
-                        + " another port for all nodes: swarm update --wireguard-port");
+                "no traffic passes between " + machine + " and " + others + ": UDP port " + found.wireguardPort() + " is closed between them, or another program is using it",
+                "open the port on " + machine + " to " + addresses(trouble.others()) + ", and on those nodes to " + machine + ", in both the hosts' and the provider's firewalls; \"ss -ulpn\" shows which program is using " + "the port on a host; to change the port for all nodes: swarm update --wireguard-port");
     }
 
     private String addresses(Set<String> ids) {

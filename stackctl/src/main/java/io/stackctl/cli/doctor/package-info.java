@@ -1,6 +1,6 @@
 /**
- * What {@code stackctl doctor} looks at: this machine, the daemon's folder, the cluster. Each check gives findings with a
- * remedy and changes nothing. Entry point: {@link io.stackctl.cli.doctor.Finding}.
+ * The checks of {@code stackctl doctor}: the host, the daemon's data directory and the cluster. Checks change nothing;
+ * each returns findings with a remedy. Entry point: {@link io.stackctl.cli.doctor.Finding}.
  */
 @NullMarked
 package io.stackctl.cli.doctor;

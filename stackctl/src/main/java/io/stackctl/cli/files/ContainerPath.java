@@ -3,22 +3,23 @@ package io.stackctl.cli.files;
 import java.util.Optional;
 
 /**
- * A path in the container of a task.
+ * A path in a task's container.
  *
- * @param target as users call the task
- * @param contents of a folder what is in it, and not itself: the path ended with {@code /.}
+ * @param target the service or task as the user specified it
+ * @param contents whether the path ended with {@code /.}, which selects a directory's contents instead of the directory
+ *     itself
  */
 record ContainerPath(String target, String path, boolean contents) {
     private static final String CONTENTS = "/.";
 
-    /** From {@code SERVICE:PATH}; empty for a path of this machine, which may hold a colon behind a slash. */
+    /** Parses {@code SERVICE:PATH}. Returns empty for a local path, which may contain a colon after a slash. */
     static Optional<ContainerPath> parse(String text) {
         int colon = text.indexOf(':');
         if (colon <= 0 || text.startsWith(".") || text.lastIndexOf('/', colon) >= 0) {
             return Optional.empty();
         }
         var path = text.substring(colon + 1);
-        // As docker takes it: from the root of the container.
+        // As in Docker, a relative path starts at the container's root.
         var whole = path.startsWith("/") ? path : "/" + path;
         boolean contents = whole.endsWith(CONTENTS);
         return Optional.of(new ContainerPath(
@@ -27,7 +28,7 @@ record ContainerPath(String target, String path, boolean contents) {
                 contents));
     }
 
-    /** Without the slashes at its end. */
+    /** Returns the path without trailing slashes. */
     String folder() {
         var end = path.replaceAll("/+$", "");
         return end.isEmpty() ? "/" : end;

@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl cp}. */
 @Command(
-        description = "Copy files into a container and out of it, on whichever node it is",
+        description = "Copy files between the local file system and a container on any node",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl cp demo_db:/var/lib/app/dump.sql .",
             "  stackctl cp ./site/. demo_web.2:/usr/share/nginx/html",
             "  stackctl cp demo_web:/etc/nginx - | tar t",
             "",
-            "Of a service the first task that runs is meant. SOURCE/. is what is in a folder, and - a tar on stdin or stdout."
+            "SERVICE selects its first running task. SOURCE/. copies a directory's contents. Use - for a " + "tar on stdin or stdout."
         })
 public final class CopyCommand implements Callable<Integer> {
     private static final String PIPE = "-";
@@ -33,10 +33,10 @@ public final class CopyCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Parameters(index = "0", paramLabel = "SOURCE", description = "PATH of this machine, or SERVICE|TASK:PATH")
+    @Parameters(index = "0", paramLabel = "SOURCE", description = "Path to copy from: a local PATH, or SERVICE|TASK:PATH")
     private String source = "";
 
-    @Parameters(index = "1", paramLabel = "TARGET", description = "The same, on the other side")
+    @Parameters(index = "1", paramLabel = "TARGET", description = "Path to copy to: a local PATH, or SERVICE|TASK:PATH")
     private String target = "";
 
     public CopyCommand(CommandContext context) {
@@ -49,7 +49,7 @@ public final class CopyCommand implements Callable<Integer> {
         var to = ContainerPath.parse(target);
         if (from.isPresent() == to.isPresent()) {
             throw CommandException.error(
-                    "one of SOURCE and TARGET has to be in a container: SERVICE:PATH, such as demo_web:/tmp");
+                    "exactly one of SOURCE and TARGET must be a container path (SERVICE:PATH), such as demo_web:/tmp");
         }
         try (var client = context.connect()) {
             if (from.isPresent()) {
@@ -78,7 +78,7 @@ public final class CopyCommand implements Callable<Integer> {
         }
     }
 
-    /** Where something goes on this machine, by the rules of cp. */
+    /** Resolves the local destination by the rules of cp. */
     private Path place(ContainerPath from, boolean folder) throws IOException {
         var path = Path.of(target);
         if (Files.isDirectory(path)) {
@@ -87,11 +87,11 @@ public final class CopyCommand implements Callable<Integer> {
                     : path.toRealPath().resolve(from.name());
         }
         if (folder && Files.exists(path)) {
-            throw new IOException(target + " is a file, and " + from + " is a folder");
+            throw new IOException(target + " is a file, but " + from + " is a directory");
         }
         var parent = path.toAbsolutePath().getParent();
         if (parent == null || !Files.isDirectory(parent) || (!folder && target.endsWith("/"))) {
-            throw new IOException("there is no folder " + (target.endsWith("/") ? target : parent));
+            throw new IOException("no such directory: " + (target.endsWith("/") ? target : parent));
         }
         return parent.toRealPath().resolve(path.getFileName());
     }
@@ -102,7 +102,7 @@ public final class CopyCommand implements Callable<Integer> {
         var there = containers.look(task, to.folder());
         if (source.equals(PIPE)) {
             if (there != ContainerClient.Kind.FOLDER) {
-                throw new IOException(to + " is no folder, in which a tar can be unpacked");
+                throw new IOException(to + " is not a directory; a tar archive can only be extracted into a directory");
             }
             send(
                     containers.put(task, to.folder()),
@@ -113,17 +113,17 @@ public final class CopyCommand implements Callable<Integer> {
         var path = Path.of(source).toRealPath();
         boolean folder = Files.isDirectory(path);
         if (there == ContainerClient.Kind.FILE && folder) {
-            throw new IOException(to + " is a file, and " + source + " is a folder");
+            throw new IOException(to + " is a file, but " + source + " is a directory");
         }
         if (there == ContainerClient.Kind.NOTHING && to.endsWithSlash() && !folder) {
-            throw new IOException("there is no folder " + to);
+            throw new IOException("no such directory: " + to);
         }
         boolean into = there == ContainerClient.Kind.FOLDER;
         var name = into ? (contents && folder ? "." : nameOf(path)) : to.name();
         send(containers.put(task, into ? to.folder() : to.parent()), out -> Packer.pack(path, name, out));
     }
 
-    /** As the user wrote it: behind a link it may be called otherwise. */
+    /** Returns the name that the user specified, which may differ from the name of a symbolic link's target. */
     private String nameOf(Path real) {
         var written = Path.of(source).normalize().getFileName();
         return written == null
@@ -137,7 +137,7 @@ public final class CopyCommand implements Callable<Integer> {
         void to(BufferedOutputStream out) throws IOException;
     }
 
-    /** Ends with what the other side says of it. */
+    /** Sends the archive and waits for the remote result. */
     private static void send(RemoteCommand remote, Writing writing)
             throws IOException, ClusterException, InterruptedException {
         try (remote) {
@@ -147,10 +147,10 @@ public final class CopyCommand implements Callable<Integer> {
                 out.flush();
                 remote.endInput();
             } catch (RemoteStreams.Unwanted refused) {
-                // It says why.
+                // The read below reports the reason.
             }
             while (remote.next() instanceof RemoteCommand.Output.Text) {
-                // Nothing is expected.
+                // No output is expected.
             }
         }
     }

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.EnumSet;
 
-/** Who may read, write and run a file, as the lowest nine bits of its mode. */
+/** Converts between file permissions and the lowest nine bits of a file mode. */
 final class Modes {
-    /** From the highest bit on. */
+    /** Ordered from the highest bit to the lowest. */
     private static final PosixFilePermission[] BITS = PosixFilePermission.values();
 
     private Modes() {}

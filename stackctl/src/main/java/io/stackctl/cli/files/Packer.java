@@ -12,7 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** Makes a tar of a file or folder of this machine. Everything in it is root's, as docker has it. */
+/** Creates a tar archive of a local file or directory. As in Docker, every entry is owned by root. */
 final class Packer {
     private final TarArchiveOutputStream archive;
 
@@ -20,7 +20,10 @@ final class Packer {
         this.archive = archive;
     }
 
-    /** {@code name}: what the file or folder is called in the archive; {@code .} for what is in the folder alone. */
+    /**
+     * {@code name} is the name of the file or directory in the archive; {@code .} archives only the directory's
+     * contents.
+     */
     static void pack(Path source, String name, OutputStream out) throws IOException {
         try (var archive = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name())) {
             archive.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
@@ -41,7 +44,7 @@ final class Packer {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 if (attributes.isOther()) {
-                    throw new IOException(file + " is neither a file, a folder nor a link");
+                    throw new IOException(file + " is not a regular file, directory or symbolic link");
                 }
                 add(file, named(file));
                 return FileVisitResult.CONTINUE;

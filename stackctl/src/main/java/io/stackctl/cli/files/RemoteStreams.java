@@ -8,11 +8,11 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 
-/** A remote command as what the library for archives reads and writes. */
+/** Adapts a remote command to the streams that the archive library reads and writes. */
 final class RemoteStreams {
     private RemoteStreams() {}
 
-    /** What the cluster says, on its way through a library that knows files alone. */
+    /** Carries a {@link ClusterException} through a library that only propagates I/O exceptions. */
     static final class RemoteFailure extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -28,7 +28,7 @@ final class RemoteStreams {
         }
     }
 
-    /** The other side has refused, and says why. */
+    /** Thrown when the remote side stops accepting input. Its output has the reason. */
     static final class Unwanted extends IOException {
         private static final long serialVersionUID = 1;
     }

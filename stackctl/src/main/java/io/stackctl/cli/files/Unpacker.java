@@ -14,34 +14,34 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * Unpacks the tar of one file or folder on this machine. What a container sends is not trusted: nothing is written outside of the target, nor
- * through a link that the archive brought.
+ * Extracts the tar archive of one file or directory on this host. The archive is untrusted: nothing is written outside
+ * the target or through a symbolic link from the archive.
  */
 final class Unpacker {
     private final Path target;
     private final String root;
     private final Deque<Folder> made = new ArrayDeque<>();
 
-    /** They get their modes and times when all is in them. */
+    /** A created directory. Its mode and time are set after its contents are written. */
     private record Folder(Path path, TarArchiveEntry entry) {}
 
-    /** {@code root}: the name of the first entry, which goes to the target. */
+    /** {@code root} is the name of the first entry, which is extracted to {@code target}. */
     private Unpacker(Path target, String root) {
         this.target = target;
         this.root = root;
     }
 
-    /** {@code place} says where the first entry goes, by whether it is a folder. */
+    /** Chooses the destination of the first entry, depending on whether it is a directory. */
     interface Place {
         Path of(boolean folder) throws IOException;
     }
 
-    /** All entries are below the first. */
+    /** Extracts the archive. All entries must be under the first entry. */
     static void unpack(InputStream in, Place place) throws IOException {
         try (var archive = new TarArchiveInputStream(in, StandardCharsets.UTF_8.name())) {
             var first = archive.getNextEntry();
             if (first == null) {
-                throw new IOException("the container sends nothing");
+                throw new IOException("the container sent an empty archive");
             }
             var unpacker = new Unpacker(place.of(first.isDirectory()), withoutSlashes(first.getName()));
             for (var entry = first; entry != null; entry = archive.getNextEntry()) {
@@ -61,16 +61,16 @@ final class Unpacker {
             return target;
         }
         if (!clean.startsWith(root + "/")) {
-            throw new IOException("the container sends a file outside of what was asked for: " + name);
+            throw new IOException("the container sent a file outside the requested path: " + name);
         }
         var path = target.resolve(clean.substring(root.length() + 1)).normalize();
         if (!path.startsWith(target) || path.equals(target)) {
-            throw new IOException("the container sends a file outside of what was asked for: " + name);
+            throw new IOException("the container sent a file outside the requested path: " + name);
         }
         var parent = target;
         for (var part : target.relativize(path)) {
             if (!Files.isDirectory(parent, LinkOption.NOFOLLOW_LINKS)) {
-                throw new IOException("the container sends a file through a link: " + name);
+                throw new IOException("the container sent a file whose path goes through a symbolic link: " + name);
             }
             parent = parent.resolve(part);
         }
@@ -85,28 +85,28 @@ final class Unpacker {
             }
             return;
         }
-        // In the place of a link, and not through it.
+        // Replace a symbolic link instead of writing through it.
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException(path + " is a folder, and a file would take its place");
+            throw new IOException("cannot overwrite directory " + path + " with a file");
         }
         Files.deleteIfExists(path);
         if (entry.isSymbolicLink()) {
             Files.createSymbolicLink(path, Path.of(entry.getLinkName()));
         } else if (entry.isLink()) {
-            // Another name of a file that came before.
+            // A hard link to an earlier entry.
             Files.copy(path(entry.getLinkName()), path, LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
         } else if (entry.isFile()) {
             Files.copy(archive, path);
             finish(path, entry);
         }
-        // Devices and pipes are nothing that this machine has a use for.
+        // Devices and pipes are skipped.
     }
 
     private static void makeFolder(Path path) throws IOException {
         try {
             Files.createDirectory(path);
         } catch (FileAlreadyExistsException file) {
-            throw new IOException(path + " is there already, and is no folder", file);
+            throw new IOException(path + " already exists and is not a directory", file);
         }
     }
 

@@ -1,4 +1,4 @@
-/** Files that go into containers and come out of them. */
+/** Copies files into and out of containers. */
 @NullMarked
 package io.stackctl.cli.files;
 

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Pieces that rows of several kinds share. */
+/** Cell formatting shared by several kinds of rows. */
 final class Cells {
     private static final int SHORT_ID = 12;
 
@@ -22,7 +22,7 @@ final class Cells {
         return cut && id.length() > SHORT_ID ? id.substring(0, SHORT_ID) : id;
     }
 
-    /** {@code About a minute ago}. */
+    /** Formats an age, such as {@code About a minute ago}. */
     static String ago(Instant then, Instant now) {
         return Durations.human(Duration.between(then, now)) + " ago";
     }
@@ -31,13 +31,13 @@ final class Cells {
         return ago(then, now).toLowerCase(Locale.ROOT);
     }
 
-    /** Docker's way with a state's name. */
+    /** Capitalizes a state's name as Docker does. */
     static String capital(Enum<?> state) {
         String name = state.name();
         return name.substring(0, 1) + name.substring(1).toLowerCase(Locale.ROOT);
     }
 
-    /** An image as people name it: without the digest when there is a tag. */
+    /** Returns the image without its digest if it has a tag. */
     static String image(String image) {
         int digest = image.indexOf('@');
         if (digest < 0) {
@@ -47,7 +47,7 @@ final class Cells {
         return name.lastIndexOf(':') > name.lastIndexOf('/') ? name : image;
     }
 
-    /** {@code key=value,other=value}. */
+    /** Formats labels as {@code key=value,other=value}. */
     static Value labels(Map<String, String> labels) {
         return Value.of(String.join(
                 ",",
@@ -61,7 +61,7 @@ final class Cells {
         return new Value.Method(name -> Value.of(labels.getOrDefault(name, "")));
     }
 
-    /** On one line, and without anything that could steer a terminal. */
+    /** Returns the text on one line, with terminal control characters replaced by spaces. */
     static String oneLine(String text) {
         var clean = new StringBuilder();
         text.strip().codePoints().forEach(code -> clean.appendCodePoint(Character.isISOControl(code) ? ' ' : code));

@@ -12,14 +12,14 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What {@code inspect} shows of a secret or config. The content of a secret is never part of it. */
+/** The {@code inspect} output of a secret or config. It never includes a secret's content. */
 public final class ContentDetails {
     private static final DateTimeFormatter PRETTY =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSSSSS '+0000 utc'", Locale.ROOT);
 
     private ContentDetails() {}
 
-    /** In the shape of the engine's API. */
+    /** Returns the object in the Docker Engine API's format. */
     public static Value.Struct of(ContentKind kind, StoredContent content) {
         var spec = new LinkedHashMap<String, Value>();
         spec.put("Name", Value.of(content.name()));
@@ -52,7 +52,7 @@ public final class ContentDetails {
         return new Value.Struct(version);
     }
 
-    /** As docker's {@code --pretty} prints it. */
+    /** Formats the object like Docker's {@code --pretty}. */
     public static String pretty(ContentKind kind, StoredContent content) {
         var text = new StringBuilder();
         text.append("ID:\t\t\t").append(content.id()).append('\n');

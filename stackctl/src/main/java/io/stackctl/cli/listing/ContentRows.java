@@ -46,7 +46,7 @@ public final class ContentRows {
         };
     }
 
-    /** Reads the flags that narrow these lists. */
+    /** Parses the {@code --filter} flags of these lists. */
     public static Filters filters(List<String> flags) {
         return Filters.parse(flags, "id", "label", "name");
     }

@@ -32,10 +32,10 @@ public final class ContextRows {
     private ContextRows() {}
 
     /**
-     * A context as people see it.
+     * A context as it is displayed.
      *
-     * @param current commands use it now
-     * @param certificate that opens its host; of it, never the key is shown
+     * @param current whether commands currently use this context
+     * @param certificate the client certificate for its endpoint; the key is never shown
      */
     public record Shown(
             String name,
@@ -63,7 +63,7 @@ public final class ContextRows {
                 .row();
     }
 
-    /** The same for {@code inspect}, with the endpoint also where docker has it. */
+    /** Returns the row for {@code inspect}, which also has the endpoint under Docker's field name. */
     public static Value.Struct inspected(Shown shown, Instant now) {
         var fields = new LinkedHashMap<>(of(shown, now).fields());
         var host = new Fields().text("Host", shown.endpoint());
@@ -71,7 +71,7 @@ public final class ContextRows {
         return new Value.Struct(fields);
     }
 
-    /** Such as {@code for 4 weeks} or {@code expired 2 days ago}. */
+    /** Formats a validity period, such as {@code for 4 weeks} or {@code expired 2 days ago}. */
     static String until(Instant end, Instant now) {
         return now.isBefore(end)
                 ? "for " + Durations.human(Duration.between(now, end))

@@ -11,11 +11,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Tells of a task that came to another node than the one before it, where the volumes on that node's disk have stayed. */
+/**
+ * Warns about a task that runs on a different node than its predecessor, whose local volumes stayed on the old node.
+ */
 final class DataLeft {
     private DataLeft() {}
 
-    /** {@code all}: the tasks of its service; {@code hostname}: how nodes are called. */
+    /** {@code all} holds the tasks of the service; {@code hostname} maps node IDs to hostnames. */
     static Optional<String> by(Task task, ServiceSpec spec, List<Task> all, Function<NodeId, String> hostname) {
         var volumes = spec.container().mounts().stream()
                 .filter(mount -> mount instanceof MountSpec.Volume volume && volume.onNodeDisk())
@@ -32,7 +34,6 @@ final class DataLeft {
                 .max(Comparator.comparing(Task::born))
                 .flatMap(Task::node)
                 .filter(before -> !task.node().get().equals(before))
-                .map(before -> "it ran on " + hostname.apply(before) + " before, and what it had in volume " + volumes
-                        + " is still there");
+                .map(before -> "previously ran on " + hostname.apply(before) + "; its data in volume " + volumes + " is still on that node");
     }
 }

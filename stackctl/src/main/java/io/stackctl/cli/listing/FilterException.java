@@ -2,7 +2,7 @@ package io.stackctl.cli.listing;
 
 import java.io.Serial;
 
-/** A {@code --filter} is none, or asks for what a list does not know. */
+/** Thrown when a {@code --filter} flag is malformed or not supported by the list. */
 public final class FilterException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;

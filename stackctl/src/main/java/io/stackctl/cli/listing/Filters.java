@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The {@code --filter name=value} flags of one command. Several values of one name widen the list, several names
- * narrow it; labels all have to be there.
+ * The {@code --filter name=value} flags of one command. Values of the same name are combined with OR and different
+ * names with AND. All label filters must match.
  */
 public final class Filters {
     private final SortedMap<String, List<String>> values = new TreeMap<>();
@@ -18,10 +18,10 @@ public final class Filters {
     private Filters() {}
 
     /**
-     * Reads the flags.
+     * Parses the flags.
      *
-     * @param accepted the names that the list knows
-     * @throws FilterException in docker's words, if one is not known
+     * @param accepted the filter names that the list supports
+     * @throws FilterException with Docker's message, if a filter is malformed or unknown
      */
     public static Filters parse(List<String> flags, String... accepted) {
         var filters = new Filters();
@@ -34,7 +34,7 @@ public final class Filters {
             String name = flag.substring(0, equals).strip().toLowerCase(Locale.ROOT);
             if (!List.of(accepted).contains(name)) {
                 throw new FilterException(
-                        "invalid filter '" + name + "': the filters here are " + String.join(", ", accepted));
+                        "invalid filter '" + name + "': valid filters are " + String.join(", ", accepted));
             }
             filters.values
                     .computeIfAbsent(name, _ -> new ArrayList<>())
@@ -43,12 +43,12 @@ public final class Filters {
         return filters;
     }
 
-    /** Whether the value was given under the name. */
+    /** Returns whether the filter {@code name} was given with {@code value}. */
     public boolean has(String name, String value) {
         return values.getOrDefault(name, List.of()).contains(value);
     }
 
-    /** The same with another value in the place of one. */
+    /** Returns a copy in which {@code other} replaces {@code value}. */
     public Filters with(String name, String value, String other) {
         var changed = new Filters();
         changed.values.putAll(values);
@@ -60,18 +60,18 @@ public final class Filters {
         return changed;
     }
 
-    /** Whether one of the name's values fits; true if there is none. */
+    /** Returns whether any value of the filter matches, or true if the filter was not given. */
     public boolean any(String name, Predicate<String> fits) {
         List<String> wanted = values.getOrDefault(name, List.of());
         return wanted.isEmpty() || wanted.stream().anyMatch(fits);
     }
 
-    /** Whether all label filters of that name fit: {@code key} or {@code key=value}. */
+    /** Returns whether all label filters of that name match. Each is {@code key} or {@code key=value}. */
     public boolean labels(String name, Map<String, String> labels) {
         return values.getOrDefault(name, List.of()).stream().allMatch(wanted -> label(wanted, labels));
     }
 
-    /** Whether none of the label filters of that name fits. */
+    /** Returns whether no label filter of that name matches. */
     public boolean noLabel(String name, Map<String, String> labels) {
         return values.getOrDefault(name, List.of()).stream().noneMatch(unwanted -> label(unwanted, labels));
     }
@@ -84,15 +84,15 @@ public final class Filters {
     }
 
     /**
-     * Refuses values that can never fit.
+     * Rejects values that can never match.
      *
-     * @throws FilterException in docker's words
+     * @throws FilterException with Docker's message
      */
     public void check(String name, List<String> allowed) {
         for (String value : values.getOrDefault(name, List.of())) {
             if (!allowed.contains(value.toLowerCase(Locale.ROOT))) {
                 throw new FilterException(
-                        "invalid " + name + " filter: '" + value + "': it is one of " + String.join(", ", allowed));
+                        "invalid " + name + " filter: '" + value + "': must be one of " + String.join(", ", allowed));
             }
         }
     }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One network in the shape of the Engine API. Docker tells of the containers on the node that is asked alone; here those
- * of the whole cluster are in it.
+ * One network in the Docker Engine API's format. Docker lists only the containers on the queried node; this lists the
+ * containers of the whole cluster.
  */
 public final class NetworkDetails {
     private final NetworkState network;
@@ -21,7 +21,7 @@ public final class NetworkDetails {
         this.network = network;
     }
 
-    /** {@code services}: with them and their tasks, as under docker's {@code --verbose}. */
+    /** If {@code services} is set, includes the services and their tasks, like Docker's {@code --verbose}. */
     public static Value.Struct of(NetworkState network, boolean services) {
         return new NetworkDetails(network).value(services);
     }
@@ -38,7 +38,7 @@ public final class NetworkDetails {
         return new Value.Items(List.copyOf(structs));
     }
 
-    /** By the id of the container, or of the task while it has none. */
+    /** Keyed by container ID, or by task ID until the task has a container. */
     private Value containers() {
         var containers = new LinkedHashMap<String, Value>();
         for (var service : network.services()) {
@@ -78,7 +78,7 @@ public final class NetworkDetails {
                 .value();
     }
 
-    /** Of HOST:PORT; an IPv6 address without its brackets. */
+    /** Returns the host of HOST:PORT, without the brackets of an IPv6 address. */
     private static String host(String address) {
         int colon = address.lastIndexOf(':');
         String host = colon < 0 ? address : address.substring(0, colon);
@@ -126,7 +126,7 @@ public final class NetworkDetails {
                 .findFirst();
     }
 
-    /** For people: who is on it, and where. */
+    /** Formats the network in human-readable form, with its nodes, services and tasks. */
     public static String pretty(NetworkState network) {
         return new NetworkDetails(network).text();
     }
@@ -137,7 +137,7 @@ public final class NetworkDetails {
         line(text, "Name:", network.name());
         network.stackName().ifPresent(stack -> line(text, "Stack:", stack));
         line(text, "Driver:", network.driver());
-        line(text, "Subnet:", network.subnet().isEmpty() ? "none yet" : network.subnet());
+        line(text, "Subnet:", network.subnet().isEmpty() ? "not allocated yet" : network.subnet());
         network.ipv6().ifPresent(subnet -> line(text, "IPv6 subnet:", subnet.toString()));
         if (!network.range().isEmpty()) {
             line(text, "Range:", network.range());
@@ -153,7 +153,7 @@ public final class NetworkDetails {
 
     private void service(StringBuilder text, Member service) {
         var lacking = network.withoutAddress().contains(service.name())
-                ? "  (the network has no free address for it: its name leads to its tasks)"
+                ? "  (no free address for a virtual IP: its name resolves to its tasks)"
                 : "";
         var address = service.address().isEmpty() ? lacking : "  " + both(service.address());
         line(text, "Service:", service.name() + address);

@@ -36,7 +36,7 @@ public final class NetworkRows {
             "Labels",
             "LABELS");
 
-    /** As docker prints times of networks. */
+    /** Docker's time format for networks. */
     private static final DateTimeFormatter CREATED = new DateTimeFormatterBuilder()
             .appendPattern("yyyy-MM-dd HH:mm:ss")
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
@@ -47,7 +47,7 @@ public final class NetworkRows {
 
     private NetworkRows() {}
 
-    /** Reads the flags that narrow this list. */
+    /** Parses the {@code --filter} flags of this list. */
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "dangling", "driver", "id", "label", "name", "scope", "type");
         filters.check("dangling", FLAGS);
@@ -56,7 +56,7 @@ public final class NetworkRows {
         return filters;
     }
 
-    /** {@code cut}: ids are shortened, as docker does here. */
+    /** If {@code cut} is set, IDs are truncated as Docker does for this list. */
     public static List<Value.Struct> of(List<NetworkState> networks, Filters filters, boolean cut) {
         return networks.stream()
                 .filter(network -> fits(network, filters))

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What {@code node inspect} shows. */
+/** The output of {@code node inspect}. */
 public final class NodeDetails {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSSSSS '+0000 utc'", Locale.ROOT);
@@ -23,7 +23,7 @@ public final class NodeDetails {
 
     private NodeDetails() {}
 
-    /** In the shape of the engine's API. {@code all}: among whom it is. */
+    /** Returns the node in the Docker Engine API's format. {@code all} holds the cluster's nodes. */
     public static Value.Struct of(Node node, Responses.Nodes all) {
         var manager = node.role() == Node.Role.MANAGER
                 ? Optional.of(new io.stackctl.inspect.NodeDetails.ManagerStatus(
@@ -33,7 +33,7 @@ public final class NodeDetails {
                 .value());
     }
 
-    /** As docker's {@code --pretty} prints it. */
+    /** Formats the node like Docker's {@code --pretty}. */
     public static String pretty(Node node, Responses.Nodes all) {
         var text = new StringBuilder();
         text.append("ID:\t\t\t").append(node.id()).append('\n');
@@ -49,7 +49,7 @@ public final class NodeDetails {
                 .append('\n');
         if (!node.status().message().isEmpty()) {
             text.append(" Message:              \t")
-                    .append(node.status().message())
+                    .append(NodesBehind.statusMessage(node))
                     .append('\n');
         }
         text.append(" Availability:         \t")
@@ -87,7 +87,7 @@ public final class NodeDetails {
         description
                 .dataPath()
                 .filter(path -> !path.ports().isEmpty())
-                .ifPresent(path -> text.append("Published Ports:\tby ")
+                .ifPresent(path -> text.append("Published Ports:\tvia ")
                         .append(path.ports())
                         .append('\n'));
         description.engine().ifPresent(engine -> {

@@ -42,7 +42,7 @@ public final class NodeRows {
 
     private NodeRows() {}
 
-    /** Reads the flags that narrow this list. */
+    /** Parses the {@code --filter} flags of this list. */
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "id", "label", "node.label", "membership", "name", "role");
         filters.check("membership", List.of("accepted", "pending"));

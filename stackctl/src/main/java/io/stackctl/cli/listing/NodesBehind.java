@@ -5,13 +5,21 @@ import io.stackctl.cluster.Node;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names the nodes that do not keep up, beside a table: scripts know its columns and their words. */
+/**
+ * Warns about out-of-sync nodes. The warnings are separate from the table because scripts depend on its columns and
+ * values.
+ */
 public final class NodesBehind {
     private NodesBehind() {}
 
-    /** The node's lag and its cause, on one line. */
+    /** Returns the node's sync problem and its cause, on one line. */
     public static String explain(Node node) {
         return Cells.oneLine(Lag.explain(node));
+    }
+
+    /** Returns the node's status message for display. A stored {@link Lag} message is replaced by its explanation. */
+    public static String statusMessage(Node node) {
+        return Lag.of(node) == Lag.NONE ? node.status().message() : explain(node);
     }
 
     public static List<String> warnings(List<Node> nodes) {

@@ -19,7 +19,10 @@ final class ReplicasCell {
         };
     }
 
-    /** {@code 2/3 (max 2 per node)}: running and wanted; of jobs also how many have completed. {@code 0/0 (stopped)}. */
+    /**
+     * Formats running and desired tasks, such as {@code 2/3 (max 2 per node)} or {@code 0/0 (stopped)}. Jobs also show
+     * their completed tasks.
+     */
     static String replicas(ServiceState service, List<Node> nodes) {
         var down = nodes.stream()
                 .filter(node -> node.status().state() == Node.State.DOWN)

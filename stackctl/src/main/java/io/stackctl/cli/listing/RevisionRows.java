@@ -33,17 +33,18 @@ public final class RevisionRows {
             "Message",
             "MESSAGE");
 
-    /** A revision with what it changed below. */
+    /** The format that lists a revision's changes below it. */
     public static final String WITH_CHANGES = "revision {{.Revision}}  {{.Result}}, {{.When}} by {{.Author}}"
             + "{{if .Message}}: {{.Message}}{{end}}{{range .Changes}}\n    {{.}}{{end}}";
 
     private RevisionRows() {}
 
     /**
-     * Newest first.
+     * Returns the rows, newest first.
      *
-     * @param services of the stack, as they are now; what was changed on one by itself is told with the newest revision
-     * @param changes lines for each revision; empty when nobody asked for them
+     * @param services the stack's current services; changes made directly to a service are shown with the newest
+     *     revision
+     * @param changes the lines of changes for each revision; empty unless they were requested
      */
     public static List<Value.Struct> of(
             Stack stack, List<ServiceState> services, Instant now, Map<Long, List<String>> changes) {

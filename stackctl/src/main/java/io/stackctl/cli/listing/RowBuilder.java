@@ -4,7 +4,7 @@ import io.stackctl.template.Value;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/** Collects the fields of a row; they come out sorted by name, as docker's JSON has them. */
+/** Collects the fields of a row, sorted by name as in Docker's JSON. */
 public final class RowBuilder {
     private final SequencedMap<String, Value> fields = new TreeMap<>();
 

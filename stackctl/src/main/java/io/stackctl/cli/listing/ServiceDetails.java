@@ -5,7 +5,7 @@ import io.stackctl.inspect.DefaultValues;
 import io.stackctl.inspect.KnownObjects;
 import io.stackctl.template.Value;
 
-/** What {@code service inspect} shows. */
+/** The output of {@code service inspect}. */
 public final class ServiceDetails {
     private ServiceDetails() {}
 

@@ -37,7 +37,7 @@ public final class ServiceRows {
 
     private ServiceRows() {}
 
-    /** Reads the flags that narrow this list. */
+    /** Parses the {@code --filter} flags of this list. */
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "id", "label", "mode", "name", "runtime");
         filters.check("mode", MODES);

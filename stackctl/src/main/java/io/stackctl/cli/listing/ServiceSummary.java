@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** A service for people, line by line as docker's {@code service inspect --pretty} prints it. */
+/** Formats a service line by line like Docker's {@code service inspect --pretty}. */
 public final class ServiceSummary {
     private static final long CPU = 1_000_000_000;
 

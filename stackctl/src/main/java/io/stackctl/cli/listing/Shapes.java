@@ -4,8 +4,8 @@ import io.stackctl.template.Shape;
 import io.stackctl.template.Shape.Struct;
 
 /**
- * Every field that an object of the Engine API may have, and ours besides: what {@code --format} of {@code inspect} may
- * name, whether or not the object at hand has it.
+ * All fields that Docker Engine API objects can have, plus stackctl's own. An {@code inspect --format} template may use
+ * any of them, even if the inspected object lacks the field.
  */
 public final class Shapes {
     private static final Struct OPTIONS = struct().texts("Name").dictionaries("Options");
@@ -181,7 +181,7 @@ public final class Shapes {
             .with(struct().texts("State", "Message", "Addr"), "Status")
             .with(struct().flags("Leader").texts("Reachability", "Addr"), "ManagerStatus");
 
-    /** Of a secret or a config. {@code Content} counts its contents. */
+    /** The shape of a secret or config. {@code Content} is the version number of its content. */
     public static final Struct CONTENT = stored().with(VERSION.wholes("Content"), "Version")
             .with(
                     struct().texts("Name").dictionaries("Labels").texts("Data").with(OPTIONS, "Driver", "Templating"),
@@ -245,7 +245,10 @@ public final class Shapes {
                     "Cluster")
             .lists("Warnings");
 
-    /** Ours: of what docker's has, the part on the swarm. The engine tells the rest by itself. */
+    /**
+     * The shape of {@code stackctl info}: the swarm part of Docker's info, plus stackctl's own fields. The engine
+     * itself reports the rest.
+     */
     public static final Struct INFO = struct().texts("Name", "ServerVersion", "ClientVersion")
             .wholes("ProcessID")
             .texts("DataDirectory")
@@ -259,7 +262,7 @@ public final class Shapes {
         return Struct.EMPTY;
     }
 
-    /** What all that the swarm keeps has. */
+    /** The fields common to all objects that the swarm stores. */
     private static Struct stored() {
         return struct().texts("ID").with(VERSION, "Version").texts("CreatedAt", "UpdatedAt");
     }

@@ -3,7 +3,7 @@ package io.stackctl.cli.listing;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/** Amounts of memory for people. */
+/** Formats memory sizes in human-readable form. */
 public final class Sizes {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
     private static final BigDecimal STEP = BigDecimal.valueOf(1024);
@@ -11,7 +11,7 @@ public final class Sizes {
 
     private Sizes() {}
 
-    /** {@code 64MiB}, with at most three digits after the point. */
+    /** Formats a size such as {@code 64MiB}, with at most three decimal places. */
     static String binary(long bytes) {
         return binary(bytes, DIGITS);
     }

@@ -10,11 +10,11 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
 import java.util.List;
 
-/** What {@code inspect} shows of a task. */
+/** The {@code inspect} output of a task. */
 public final class TaskDetails {
     private TaskDetails() {}
 
-    /** {@code spec}: the one that the task runs. {@code networks}: those of the cluster, as far as they are known. */
+    /** {@code spec} is the spec that the task runs; {@code networks} holds the cluster's known networks. */
     public static Value.Struct of(Task task, ServiceSpec spec, List<NetworkState> networks) {
         return Shapes.TASK.of(io.stackctl.inspect.TaskDetails.of(
                         task, spec, KnownObjects.NONE, DefaultValues.SHOWN, address -> attachment(address, networks))

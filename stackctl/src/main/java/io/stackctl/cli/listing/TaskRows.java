@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Rows of {@code stackctl ps}: the tasks of each slot together, the newest first. */
+/** Rows of {@code stackctl ps}, grouped by slot with the newest task first. */
 public final class TaskRows {
     public static final Layout LAYOUT = Layout.of(
             "{{.ID}}\t{{.Name}}\t{{.Image}}\t{{.Node}}\t{{.DesiredState}}\t{{.CurrentState}}\t{{.Error}}\t{{.Ports}}",
@@ -65,13 +65,13 @@ public final class TaskRows {
     private final Map<NodeId, Node> nodes = new TreeMap<>();
 
     /**
-     * How rows are made.
+     * Formatting options for the rows.
      *
-     * @param cutIds whether ids are shortened to twelve letters
+     * @param cutIds whether IDs are truncated to twelve characters
      * @param wholeImages whether images keep their digest
-     * @param resolve whether names stand for the ids of services and nodes
-     * @param mark whether older tasks of a slot are marked, as tables do
-     * @param now for the ages
+     * @param resolve whether service and node IDs are resolved to names
+     * @param mark whether a slot's older tasks are marked, as in table output
+     * @param now the time from which ages are computed
      */
     public record Options(boolean cutIds, boolean wholeImages, boolean resolve, boolean mark, Instant now) {}
 
@@ -83,7 +83,7 @@ public final class TaskRows {
         answer.nodes().forEach(node -> nodes.put(node.id(), node));
     }
 
-    /** Reads the flags that narrow this list. */
+    /** Parses the {@code --filter} flags of this list. */
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "id", "name", "node", "desired-state");
         filters.check("desired-state", DESIRED);
@@ -95,19 +95,22 @@ public final class TaskRows {
     }
 
     /**
-     * What is wrong with tasks that run all the same, by what it is. The table has no column for it: scripts know its columns.
+     * A warning shared by running tasks. The table has no column for warnings because scripts depend on its columns.
      *
-     * @param tasks their names
+     * @param tasks the names of the tasks
      */
     public record Warning(List<String> tasks, String text) {
-        /** Many tasks have the same one where a node cannot do what the service asks for. */
+        /**
+         * The maximum number of names shown. Many tasks share a warning when a node lacks a feature that the service
+         * needs.
+         */
         private static final int NAMES = 4;
 
         public Warning {
             tasks = List.copyOf(tasks);
         }
 
-        /** {@code demo_web.1, demo_web.2 and 8 more}. */
+        /** Formats the names, such as {@code demo_web.1, demo_web.2 and 8 more}. */
         public String names() {
             int more = tasks.size() - NAMES;
             return String.join(", ", tasks.subList(0, Math.min(tasks.size(), NAMES)))
@@ -115,7 +118,7 @@ public final class TaskRows {
         }
     }
 
-    /** Of the tasks in the list that are to run. */
+    /** Returns the warnings of the listed tasks that should be running. */
     public static List<Warning> warnings(Responses.Tasks answer, Filters filters, Options options) {
         var names = new LinkedHashMap<String, List<String>>();
         var rows = new TaskRows(answer, options);
@@ -178,7 +181,7 @@ public final class TaskRows {
                                 .orElse(false));
     }
 
-    /** {@code accepted} is what docker's own texts offer; no task is ever wanted so. */
+    /** The filter allows {@code accepted} because Docker documents it, but no task ever has that desired state. */
     private static boolean fits(Desired desired, String state) {
         return desired.name().toLowerCase(Locale.ROOT).equals(state.toLowerCase(Locale.ROOT));
     }
@@ -228,7 +231,7 @@ public final class TaskRows {
                 .orElse(id.value());
     }
 
-    /** Nobody knows what a task does whose node is down. */
+    /** The state of a task on a node that is down is unknown. */
     private String state(Task task) {
         var down = task.node()
                 .flatMap(id -> Optional.ofNullable(nodes.get(id)))
@@ -244,7 +247,7 @@ public final class TaskRows {
                 + Cells.lowerAgo(task.status().at(), options.now());
     }
 
-    /** Never cut: an error that ends in the middle helps nobody. */
+    /** Never truncated, because a partial error message is useless. */
     private String error(Task task) {
         if (task.rests(options.now())) {
             return "\"next run in " + Durations.brief(Duration.between(options.now(), task.notBefore())) + "\"";

@@ -1,6 +1,6 @@
 /**
- * What lists show: for each kind of object its layout, its rows and its filters, as docker has them. Start at
- * {@link io.stackctl.cli.listing.TaskRows}, the richest.
+ * Output of list and inspect commands: the layout, rows and filters of each kind of object, matching Docker's. Start at
+ * {@link io.stackctl.cli.listing.TaskRows}, the most complete example.
  */
 @NullMarked
 package io.stackctl.cli.listing;

@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What came back of a call so far. Each message is handed on when it is whole. */
+/** The response of a call, as received so far. Each message is delivered once it is complete. */
 final class Answer {
-    /** Before each message: whether it is compressed, and its length. */
+    /** The size of the prefix of each message: a compression flag and the length. */
     static final int PREFIX_BYTES = 5;
 
     private static final Metadata.Key<String> STATUS = Metadata.Key.of("grpc-status", Metadata.ASCII_STRING_MARSHALLER);
@@ -26,7 +26,7 @@ final class Answer {
     private final Consumer<byte[]> messages;
     private final ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
 
-    /** The one that is on its way. */
+    /** The partially received message. */
     private Optional<byte[]> message = Optional.empty();
 
     private int filled;
@@ -42,7 +42,7 @@ final class Answer {
 
     void headers(ByteBuffer part, boolean last, boolean endsAll) throws IOException {
         if (block.size() + part.remaining() > metadataBytes) {
-            throw new IOException("more than " + metadataBytes + " bytes beside the answer");
+            throw new IOException("response metadata exceeds " + metadataBytes + " bytes");
         }
         block.write(part.array(), part.arrayOffset() + part.position(), part.remaining());
         blockEndsAll |= endsAll;
@@ -76,34 +76,33 @@ final class Answer {
             }
         }
         if (endsAll) {
-            end(Status.INTERNAL.withDescription("the daemon ended its answer without a status"));
+            end(Status.INTERNAL.withDescription("the daemon ended its response without a status"));
         }
     }
 
-    /** Makes room for a message when all is known that stands before it. */
+    /** Allocates the next message once its prefix is complete. */
     private void begin() throws IOException {
         if (prefix.hasRemaining()) {
             return;
         }
         int length = prefix.getInt(1);
         if (prefix.get(0) != 0) {
-            throw new IOException("an answer that is compressed, though nobody asked for that");
+            throw new IOException("received a compressed response although compression was not requested");
         }
         if (length < 0 || length > mostBytes) {
-            end(Status.RESOURCE_EXHAUSTED.withDescription("the answer has " + Integer.toUnsignedString(length)
-                    + " bytes, and " + mostBytes + " are the most"));
+            end(Status.RESOURCE_EXHAUSTED.withDescription("the response has " + Integer.toUnsignedString(length) + " bytes, which exceeds the limit of " + mostBytes));
             return;
         }
         message = Optional.of(new byte[length]);
         filled = 0;
     }
 
-    /** The first end counts. */
+    /** Ends the call. Only the first status counts. */
     void end(Status why) {
         if (status.isEmpty()) {
             boolean within = message.isPresent() || prefix.position() > 0;
             status = Optional.of(
-                    why.isOk() && within ? Status.INTERNAL.withDescription("the daemon broke off its answer") : why);
+                    why.isOk() && within ? Status.INTERNAL.withDescription("the daemon's response was truncated") : why);
         }
     }
 
@@ -136,7 +135,7 @@ final class Answer {
         }
     }
 
-    /** What is no plain ASCII stands there as its bytes in UTF-8, each {@code %XX}. */
+    /** Decodes percent-encoded UTF-8 bytes ({@code %XX}). */
     private static String decoded(String text) {
         var bytes = new ByteArrayOutputStream(text.length());
         for (int at = 0; at < text.length(); at++) {

@@ -2,7 +2,7 @@ package io.stackctl.cli.local;
 
 import io.grpc.Status;
 
-/** The caller waits no longer: it was interrupted, or the call took too long. */
+/** Thrown when the caller stops waiting because it was interrupted or the deadline passed. */
 final class CallEndedException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -7,23 +7,23 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** The frames of one call on a connection of its own. */
+/** Exchanges the HTTP/2 frames of one call on a dedicated connection. */
 final class Exchange {
     private static final int STREAM = 1;
 
-    // Flags of frames; the first two have the same place.
+    // Frame flags. The first two share a bit.
     private static final int END_STREAM = 0x1;
     private static final int ACKNOWLEDGED = 0x1;
     private static final int END_HEADERS = 0x4;
     private static final int PADDED = 0x8;
     private static final int PRIORITY = 0x20;
 
-    // Settings.
+    // Setting identifiers.
     private static final int TABLE = 1;
     private static final int PUSH = 2;
     private static final int WINDOW = 4;
 
-    /** What may be on its way to somebody who has not said how much. */
+    /** The default flow-control window of HTTP/2. */
     private static final int FIRST_WINDOW = 65_535;
 
     private static final int SETTING_BYTES = 6;
@@ -32,12 +32,12 @@ final class Exchange {
     private final FrameSocket socket;
     private final Answer answer;
 
-    // How many more bytes the daemon takes: of all calls, of this one, and of each when it begins.
+    // The send windows, in bytes: for the connection, for this stream, and the initial value for a stream.
     private long connectionWindow = FIRST_WINDOW;
     private long streamWindow = FIRST_WINDOW;
     private int firstWindow = FIRST_WINDOW;
 
-    /** How many bytes the daemon may have on their way to us, and how many have come since it was last told that it may send more. */
+    /** The receive window in bytes, followed by the bytes received since the last window update. */
     private final int window;
 
     private int taken;
@@ -51,7 +51,7 @@ final class Exchange {
     void ask(byte[] headers, byte[] question) throws IOException, CallEndedException {
         var out = new ByteArrayOutputStream(FrameSocket.BODY_BYTES);
         out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
-        // Headers are packed without a memory of those before, and nothing is pushed.
+        // Disable the HPACK dynamic table and server push.
         var settings = ByteBuffer.allocate(3 * SETTING_BYTES)
                 .putShort((short) TABLE)
                 .putInt(0)
@@ -89,7 +89,7 @@ final class Exchange {
         }
     }
 
-    /** Takes the next frame, or returns because the thread was woken. */
+    /** Processes the next frame, or returns early if the thread is woken. */
     void next() throws IOException, CallEndedException {
         var frame = socket.poll();
         if (frame.isPresent()) {
@@ -97,7 +97,7 @@ final class Exchange {
         }
     }
 
-    /** Lets the daemon send as much again as has come. */
+    /** Sends a window update for the bytes received so far. */
     void more() throws IOException, CallEndedException {
         if (taken >= window / 2 && !answer.complete()) {
             var out = new ByteArrayOutputStream();
@@ -108,12 +108,15 @@ final class Exchange {
         }
     }
 
-    /** A daemon that takes nothing more may have sent the rest of its answer: that is read first, and tells how it ended. */
+    /**
+     * Ignores write failures. A daemon that has stopped reading may already have sent the rest of its response, which
+     * shows how the call ended.
+     */
     private void reply(ByteArrayOutputStream frames) throws CallEndedException {
         try {
             socket.write(frames);
         } catch (IOException _) {
-            // Reading fails as well, at the end of what came.
+            // Reading fails too, after the remaining data.
         }
     }
 
@@ -149,13 +152,13 @@ final class Exchange {
                         frame.type() == FrameSocket.HEADERS && frame.has(END_STREAM));
             case FrameSocket.RESET -> answer.end(reset(frame.body().getInt()));
             case FrameSocket.GO_AWAY -> {
-                // The call goes on, unless it came too late: the daemon then has not looked at it.
+                // The call continues unless it arrived too late, in which case the daemon has not processed it.
                 if (frame.body().getInt() < STREAM) {
-                    answer.end(Status.UNAVAILABLE.withDescription("the daemon is about to end"));
+                    answer.end(Status.UNAVAILABLE.withDescription("the daemon is shutting down"));
                 }
             }
             default -> {
-                // Frames of an unknown kind mean nothing.
+                // Unknown frame types are ignored.
             }
         }
     }
@@ -173,10 +176,10 @@ final class Exchange {
 
     private static Status reset(int reason) {
         return (reason == REFUSED_STREAM ? Status.UNAVAILABLE : Status.INTERNAL)
-                .withDescription("the daemon broke the call off, for reason " + reason + " of HTTP/2");
+                .withDescription("the daemon reset the call with HTTP/2 error code " + reason);
     }
 
-    /** Without what fills it up, and without a priority. */
+    /** Returns the frame's payload without padding and priority fields. */
     private static ByteBuffer content(Frame frame) throws IOException {
         var body = frame.body();
         if (frame.type() == FrameSocket.CONTINUATION) {
@@ -185,7 +188,7 @@ final class Exchange {
         int padding = frame.has(PADDED) && body.hasRemaining() ? body.get() & 0xff : 0;
         int priority = frame.type() == FrameSocket.HEADERS && frame.has(PRIORITY) ? 5 : 0;
         if (padding + priority > body.remaining()) {
-            throw new IOException("a frame that is shorter than it says");
+            throw new IOException("received a truncated HTTP/2 frame");
         }
         return body.position(body.position() + priority).limit(body.limit() - padding);
     }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A socket that carries frames of HTTP/2, for one thread, which waits no longer than the call may take. */
+/** A socket for HTTP/2 frames, used by one thread, that never blocks past the call's deadline. */
 final class FrameSocket implements AutoCloseable {
     static final int DATA = 0;
     static final int HEADERS = 1;
@@ -23,7 +23,7 @@ final class FrameSocket implements AutoCloseable {
     static final int WINDOW_UPDATE = 8;
     static final int CONTINUATION = 9;
 
-    /** The longest body of a frame where nobody allows more. */
+    /** The default maximum frame size of HTTP/2. */
     static final int BODY_BYTES = 16 << 10;
 
     private static final int HEAD_BYTES = 9;
@@ -42,9 +42,9 @@ final class FrameSocket implements AutoCloseable {
         }
     }
 
-    /** Says how long a call may still wait. */
+    /** Supplies the time that a call may still wait. */
     interface Patience {
-        /** How long from now on, in nanoseconds; fails when the call is over. */
+        /** Returns the remaining time in nanoseconds, or throws if the call has ended. */
         long left() throws CallEndedException;
     }
 
@@ -93,7 +93,7 @@ final class FrameSocket implements AutoCloseable {
         return frame.get();
     }
 
-    /** The next frame; empty when the thread was woken before it was whole. */
+    /** Returns the next frame, or empty if the thread was woken before the frame was complete. */
     Optional<Frame> poll() throws IOException, CallEndedException {
         while (received.remaining() < HEAD_BYTES || received.remaining() < HEAD_BYTES + length()) {
             received.compact();
@@ -115,27 +115,27 @@ final class FrameSocket implements AutoCloseable {
         return Optional.of(new Frame(type, flags, stream, ByteBuffer.wrap(body)));
     }
 
-    /** Of the body of the frame that begins the buffer. */
+    /** Returns the payload length of the frame at the start of the buffer. */
     private int length() throws IOException {
         int length = received.getInt(received.position()) >>> Byte.SIZE;
         if (length > BODY_BYTES) {
-            throw new IOException("a frame of " + length + " bytes, where " + BODY_BYTES + " are allowed");
+            throw new IOException("received an HTTP/2 frame of " + length + " bytes, which exceeds the limit of " + BODY_BYTES);
         }
         return length;
     }
 
-    /** False when the thread was woken. */
+    /** Waits until the socket is ready. Returns false if the thread was woken. */
     private boolean await(int operation) throws IOException, CallEndedException {
         key.interestOps(operation);
-        // Rounded up: with 0 the selector would wait for ever.
+        // Rounded up, because a timeout of 0 would block forever.
         int ready = selector.select(TimeUnit.NANOSECONDS.toMillis(patience.left()) + 1);
         selector.selectedKeys().clear();
-        // What came in between ends the call, also when the socket is ready.
+        // A cancellation or timeout during the wait ends the call even if the socket is ready.
         patience.left();
         return ready > 0;
     }
 
-    /** Has the thread that waits look again how long it may. */
+    /** Wakes the waiting thread so that it rechecks the remaining time. */
     void wake() {
         selector.wakeup();
     }
@@ -144,9 +144,9 @@ final class FrameSocket implements AutoCloseable {
     public void close() {
         try (socket;
                 selector) {
-            // Only closed.
+            // The block only closes the resources.
         } catch (IOException _) {
-            // It is gone either way.
+            // The socket is unusable either way.
         }
     }
 }

@@ -14,16 +14,16 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Headers of a call as HTTP/2 packs them. What the daemon usually says is read here. All else, such as a long text in Huffman code, is
- * read by netty, which takes a while to load.
+ * Encodes and decodes HPACK header blocks. This class decodes what the daemon usually sends. Anything else, such as a
+ * long Huffman-coded string, goes to Netty's decoder, which is slow to load.
  */
 final class HeaderBlock {
-    /** Whom a call is for, where a socket's path says it already. */
+    /** A placeholder authority, since the socket's path already identifies the server. */
     static final String AUTHORITY = "localhost";
 
     private static final String BINARY = Metadata.BINARY_HEADER_SUFFIX;
 
-    // Places in the table that HTTP/2 begins with.
+    // Indexes in the HPACK static table.
     private static final int NAME = 1;
     private static final int POST = 3;
     private static final int PATH = 4;
@@ -34,10 +34,10 @@ final class HeaderBlock {
     private static final int FROM_TABLE = 0x80;
     private static final int HUFFMAN = 0x80;
 
-    /** That nothing is remembered between blocks. */
+    /** A dynamic table size update to zero. */
     private static final int NO_TABLE = 0x20;
 
-    // How many bits of a byte begin a number.
+    // Prefix lengths of HPACK integers, in bits.
     private static final int LITERAL_BITS = 4;
     private static final int TEXT_BITS = 7;
 
@@ -62,17 +62,17 @@ final class HeaderBlock {
         return out.toByteArray();
     }
 
-    /** @param roomBytes what names and values may take */
+    /** @param roomBytes the maximum total size of names and values */
     static Metadata read(byte[] block, int roomBytes) throws IOException {
         try {
             var plain = plain(ByteBuffer.wrap(block));
             return plain.isPresent() ? plain.get() : any(block, roomBytes);
         } catch (Http2Exception | IllegalArgumentException | BufferUnderflowException notRead) {
-            throw new IOException("headers that cannot be read", notRead);
+            throw new IOException("cannot decode the response headers", notRead);
         }
     }
 
-    /** Empty when the block has something that this does not know. */
+    /** Returns empty if the block uses an encoding that this class does not support. */
     private static Optional<Metadata> plain(ByteBuffer in) {
         var headers = new Metadata();
         while (in.hasRemaining()) {
@@ -94,7 +94,7 @@ final class HeaderBlock {
         return Optional.of(headers);
     }
 
-    /** Empty where it is in Huffman code. */
+    /** Returns empty for a Huffman-coded string. */
     private static Optional<String> string(ByteBuffer in) {
         int first = in.get() & 0xff;
         if (first >= HUFFMAN) {
@@ -109,7 +109,9 @@ final class HeaderBlock {
         return Optional.of(new String(bytes, StandardCharsets.ISO_8859_1));
     }
 
-    /** One that fills its bits goes on in the bytes behind, seven bits in each. */
+    /**
+     * Decodes an HPACK integer. A value that fills its prefix continues in the following bytes, seven bits per byte.
+     */
     private static int number(ByteBuffer in, int first, int bits) {
         int most = (1 << bits) - 1;
         int number = first & most;
@@ -137,7 +139,7 @@ final class HeaderBlock {
 
     private static void add(Metadata headers, String name, String value) {
         if (name.endsWith(BINARY)) {
-            // One line may hold several, with commas between them.
+            // One header may hold several comma-separated values.
             for (String one : value.split(",", -1)) {
                 headers.put(
                         Metadata.Key.of(name, Metadata.BINARY_BYTE_MARSHALLER),

@@ -18,11 +18,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One question with its answers, on a connection of its own. Where one answer is expected, the thread that ends the question makes the call, and
- * tells the listener everything before it returns. Where many are, another thread reads them.
+ * A call with one request message, on a dedicated connection. For a unary call, the thread that half-closes it performs
+ * the call and notifies the listener before returning. For a streaming response, another thread reads the messages.
  */
 final class LocalCall<Q, R> extends ClientCall<Q, R> {
-    /** How many bytes of many answers may be on their way, or wait until somebody wants them. */
+    /** The maximum number of bytes of a streaming response that may be in flight or buffered. */
     private static final int STREAM_WINDOW = 1 << 20;
 
     private final LocalChannel channel;
@@ -34,11 +34,11 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
     private Metadata headers = new Metadata();
     private byte[] question = {};
 
-    // Of the thread that makes the call.
+    // Accessed only by the thread that performs the call.
     private final Deque<byte[]> arrived = new ArrayDeque<>();
     private boolean headersTold;
 
-    /** How many answers more the listener takes. */
+    /** The number of further messages that the listener has requested. */
     private long wanted;
 
     private volatile Optional<Status> cancelled = Optional.empty();
@@ -74,7 +74,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         try (var stream = method.streamRequest(message)) {
             question = stream.readAllBytes();
         } catch (IOException impossible) {
-            throw new IllegalStateException("a message in memory cannot be read", impossible);
+            throw new IllegalStateException("cannot read an in-memory message", impossible);
         }
     }
 
@@ -99,14 +99,14 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         }
         channel.begins(this);
         Executor executor = options.getExecutor() == null ? Runnable::run : options.getExecutor();
-        // No virtual one: the first of those takes longer than the answer.
+        // Not a virtual thread, because starting the first virtual thread takes longer than the call.
         Thread.ofPlatform().daemon().name("daemon-answers").start(() -> {
             try {
                 make(told, executor);
             } catch (RuntimeException | Error fault) {
-                // Of ours. Whoever waits for an answer must hear of it.
+                // A bug in the CLI. The waiting caller must still be notified.
                 var status = Status.INTERNAL
-                        .withDescription("the answer cannot be read: " + fault)
+                        .withDescription("cannot read the response: " + fault)
                         .withCause(fault);
                 executor.execute(() -> told.onClose(status, new Metadata()));
             } finally {
@@ -121,7 +121,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         executor.execute(() -> told.onClose(status, answer.trailers()));
     }
 
-    /** How the call ended, once all that came of its answers was handed on. */
+    /** Returns the call's status after all received messages have been delivered. */
     private Status status(Answer answer, Listener<R> told, Executor executor) {
         try {
             var status = received(answer, told, executor);
@@ -156,13 +156,13 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
             return answer.status();
         } catch (EOFException gone) {
             return Status.UNAVAILABLE.withDescription(
-                    "the daemon closed the connection before it answered; its log says why");
+                    "the daemon closed the connection before responding; check its log for the cause");
         } catch (IOException broken) {
             return Status.UNAVAILABLE.withDescription(broken.getMessage()).withCause(broken);
         }
     }
 
-    /** Hands on what has come, as far as the listener wants it. */
+    /** Delivers the received headers, and as many messages as the listener has requested. */
     private void tell(Answer answer, Listener<R> told, Executor executor) {
         if (!headersTold && answer.headers().isPresent()) {
             headersTold = true;
@@ -190,7 +190,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         }
     }
 
-    /** The daemon gives up when nobody waits any longer. */
+    /** Adds the deadline header, so that the daemon gives up when the caller does. */
     private Metadata timed(Metadata headers) {
         if (options.getDeadline() != null) {
             long millis = Math.clamp(options.getDeadline().timeRemaining(TimeUnit.MILLISECONDS), 1, 99_999_999);
@@ -209,7 +209,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         var deadline = options.getDeadline();
         long left = deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS);
         if (left <= 0) {
-            throw new CallEndedException(Status.DEADLINE_EXCEEDED.withDescription("the daemon did not answer in time"));
+            throw new CallEndedException(Status.DEADLINE_EXCEEDED.withDescription("the daemon did not respond in time"));
         }
         return left;
     }

@@ -16,11 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Calls to the daemon behind a socket, each on a connection of its own. What is asked in many messages goes over a channel of gRPC, made when the
- * first needs it; so do the later calls of a command that makes many.
+ * A channel to the daemon's Unix socket that opens a connection per call. Client-streaming calls, and the later calls
+ * of a command that makes many, use a regular gRPC channel that is created on first use.
  */
 public final class LocalChannel extends ManagedChannel {
-    /** A connection costs the daemon several times what a call does. So many of them cost what the start of that channel does. */
+    /**
+     * The number of calls after which the regular channel takes over. A connection costs the daemon several times as
+     * much as a call, and this many connections cost as much as starting that channel.
+     */
     static final int OWN_CALLS = 100;
 
     final Path socket;
@@ -35,10 +38,10 @@ public final class LocalChannel extends ManagedChannel {
     private boolean closed;
 
     /**
-     * @param answerBytes the longest answer that is taken
-     * @param metadataBytes what may come beside it
-     * @param others makes the channel for questions of many messages
-     * @param interceptors of all other calls; {@code others} has its own
+     * @param answerBytes the maximum size of a response message
+     * @param metadataBytes the maximum size of the response metadata
+     * @param others creates the channel for client-streaming calls
+     * @param interceptors the interceptors for all other calls; {@code others} has its own
      */
     public LocalChannel(
             Path socket,
@@ -71,7 +74,7 @@ public final class LocalChannel extends ManagedChannel {
                 return others().newCall(method, options);
             }
             if (ownCalls == OWN_CALLS) {
-                // A daemon that was away is found as soon as by a new connection.
+                // Reconnect to a restarted daemon as quickly as a new connection would.
                 others().resetConnectBackoff();
                 return others().newCall(method, options);
             }
@@ -89,7 +92,7 @@ public final class LocalChannel extends ManagedChannel {
         return channel;
     }
 
-    /** A call that ends when the channel is closed. */
+    /** Registers a streaming call, which is cancelled when the channel is closed. */
     synchronized void begins(LocalCall<?, ?> stream) {
         streams.add(stream);
         if (closed) {

@@ -1,6 +1,6 @@
 /**
- * Calls of gRPC to a daemon on this machine. gRPC with netty costs a command more time than its answer takes; this is the part of both that a call
- * with one question needs.
+ * A minimal gRPC client for the local daemon. Loading gRPC's Netty transport takes longer than a typical call, so this
+ * package implements just enough of both for calls with a single request message.
  */
 @NullMarked
 package io.stackctl.cli.local;

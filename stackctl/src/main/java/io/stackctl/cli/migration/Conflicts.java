@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What only one of two stacks can have: the old one and the new one run on the same machines. Two databases that write one volume
- * would destroy it.
+ * Finds the ports and storage that the old and the new stack cannot use at the same time, since both run on the same
+ * hosts. For example, two databases writing to one volume would corrupt it.
  */
 final class Conflicts {
-    /** Many may listen to the engine at one time. */
+    /** The engine's socket can be shared. */
     private static final Set<String> SOCKETS = Set.of("/var/run/docker.sock", "/run/docker.sock");
 
     private Conflicts() {}
@@ -26,7 +26,7 @@ final class Conflicts {
                 } else if (mount instanceof MountSpec.Bind bind
                         && !bind.readOnly()
                         && !SOCKETS.contains(bind.source())) {
-                    found.add("folder " + bind.source());
+                    found.add("directory " + bind.source());
                 }
             }
         }

@@ -16,12 +16,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Docker's own command line, which knows every way to a swarm: sockets, ssh, TLS and contexts. */
+/** Runs the docker CLI, which supports every way to reach a swarm: sockets, ssh, TLS and contexts. */
 final class DockerTool {
     private final List<String> where;
     private final Map<String, String> environment;
 
-    /** {@code swarm}: an address such as {@code unix:///var/run/docker.sock}, or the name of a context. */
+    /** {@code swarm} is an address such as {@code unix:///var/run/docker.sock}, or the name of a Docker context. */
     DockerTool(String swarm, Map<String, String> environment) {
         this.where = List.of(swarm.contains("://") ? "--host" : "--context", swarm);
         this.environment = environment;
@@ -40,11 +40,11 @@ final class DockerTool {
             return JsonMapper.shared().readTree(bytes(List.of(arguments)));
         } catch (JacksonException e) {
             throw CommandException.error(
-                    "docker " + arguments[0] + " did not answer in JSON: " + e.getOriginalMessage());
+                    "docker " + arguments[0] + " did not return valid JSON: " + e.getOriginalMessage());
         }
     }
 
-    /** All objects of a kind. {@code filters}: of the list. */
+    /** Inspects all objects of a kind. {@code filters} are extra arguments for {@code ls}. */
     List<JsonNode> all(String kind, String... filters) throws CommandException, InterruptedException {
         var ids = lines(Stream.concat(Stream.of(kind, "ls", "--quiet"), Stream.of(filters))
                 .toArray(String[]::new));
@@ -57,14 +57,14 @@ final class DockerTool {
         return List.copyOf(found);
     }
 
-    /** What it writes to its standard output, which is kept in memory alone. */
+    /** Runs docker and returns its standard output, which is kept only in memory. */
     byte[] bytes(List<String> arguments) throws CommandException, InterruptedException {
         var command = new ArrayList<>(List.of("docker"));
         command.addAll(where);
         command.addAll(arguments);
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
-        // Docker refuses them beside what is said here.
+        // Docker rejects these variables in combination with --host or --context.
         builder.environment().keySet().removeAll(List.of("DOCKER_HOST", "DOCKER_CONTEXT"));
         var name = "docker " + String.join(" ", arguments.subList(0, Math.min(2, arguments.size())));
         try {
@@ -84,9 +84,9 @@ final class DockerTool {
             }
         } catch (IOException missing) {
             throw CommandException.error(
-                    "cannot run docker, by which the old swarm is reached: install its command line on this machine");
+                    "cannot run docker, which is needed to reach the old swarm: install the Docker CLI on this host");
         } catch (TimeoutException late) {
-            throw CommandException.error(name + ": no answer within " + Limits.CALL.toSeconds() + " s");
+            throw CommandException.error(name + ": no response within " + Limits.CALL.toSeconds() + " s");
         } catch (ExecutionException failure) {
             var cause = failure.getCause() == null ? failure : failure.getCause();
             throw CommandException.error(name + ": " + cause.getMessage());
@@ -97,7 +97,7 @@ final class DockerTool {
         var task = new FutureTask<>(() -> {
             var read = stream.readNBytes(limit);
             if (stream.read() >= 0) {
-                throw new IOException("it answers with more than " + limit + " bytes");
+                throw new IOException("output exceeds " + limit + " bytes");
             }
             return read;
         });

@@ -32,47 +32,46 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl import}. */
 @Command(
-        description = "Take stacks over from a Docker swarm",
+        description = "Migrate stacks from a Docker swarm",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl import --from-swarm unix:///var/run/docker.sock",
             "  stackctl import --from-swarm unix:///var/run/docker.sock --deploy shop",
             "  stackctl import --from-swarm old-production --back shop",
             "",
-            "Writes a Compose file for each stack and shows what a deploy would do; without --deploy nothing changes anywhere.",
-            "With it the stacks are taken over one after the other, secrets and configs with them. The old one is stopped last,",
-            "and runs again if the new one fails. It stays in the old swarm, stopped, until you remove it there."
+            "Writes a compose file for each stack and shows what a deploy would do. Without --deploy, " + "neither cluster is changed.",
+            "With --deploy, stacks are migrated one at a time, with their secrets and configs. The old " + "stack is stopped as late as",
+            "possible and restarted if the new stack fails. It remains in the old swarm, stopped, until " + "you remove it there."
         })
 public final class ImportCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "0..*", paramLabel = "STACK", description = "Names of stacks (default: all)")
+    @Parameters(arity = "0..*", paramLabel = "STACK", description = "Stacks to import (default: all)")
     private List<String> named = new ArrayList<>();
 
     @Option(
             names = "--from-swarm",
             required = true,
             paramLabel = "ADDRESS|CONTEXT",
-            description = "A manager of the old swarm, as docker's own --host or --context takes it")
+            description = "Manager of the old swarm, as a value for docker's --host or --context")
     private String swarm = "";
 
     @Option(
             names = {"-o", "--output"},
-            paramLabel = "FOLDER",
-            description = "Where to write STACK.yml for each stack (default: this folder)")
+            paramLabel = "DIRECTORY",
+            description = "Directory in which to write STACK.yml for each stack (default: current directory)")
     private String folder = ".";
 
-    @Option(names = "--deploy", description = "Take the stacks over")
+    @Option(names = "--deploy", description = "Deploy the stacks in this cluster and stop them in the old swarm")
     private boolean deploy;
 
-    @Option(names = "--back", description = "Remove the stacks here, and start them again in the old swarm")
+    @Option(names = "--back", description = "Remove the stacks from this cluster and restart them in the old swarm")
     private boolean back;
 
     @Option(
             names = "--helper-image",
             paramLabel = "IMAGE",
-            description = "Image of the task that reads secrets in the old swarm; it needs the program cat"
-                    + " (default: those of the stack, then busybox)")
+            description = "Image for the task that reads secrets in the old swarm; must contain cat (default: the " + "stack's images, then busybox)")
     private String helperImage = "";
 
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to the nodes")
@@ -91,13 +90,12 @@ public final class ImportCommand implements Callable<Integer> {
             throw CommandException.error("conflicting options: cannot specify both --deploy and --back");
         }
         if (wait.detach) {
-            throw CommandException.error("--detach has no use here: the old stack runs until the new one does");
+            throw CommandException.error("--detach is not supported: import must wait for the new stack to run before it can finish");
         }
         try (var client = context.connect()) {
             var old = OldSwarm.read(new DockerTool(swarm, context.environment()));
             if (old.cluster().equals(client.status().clusterId())) {
-                throw CommandException.error(swarm + " is this very cluster, by its socket for Docker's tools: name the"
-                        + " engine's own, such as unix:///var/run/docker.sock");
+                throw CommandException.error(swarm + " is this cluster's own Docker API socket: specify the Docker Engine's socket, such as " + "unix:///var/run/docker.sock");
             }
             var code = ExitCode.SUCCESS;
             for (var stack : stacks(old)) {
@@ -108,8 +106,7 @@ public final class ImportCommand implements Callable<Integer> {
                 code = next == ExitCode.SUCCESS ? code : next;
             }
             if (!old.alone().isEmpty() && named.isEmpty()) {
-                context.tell("these services belong to no stack, and stay: " + String.join(", ", old.alone())
-                        + ". Write them into a Compose file, or make them with: stackctl service create");
+                context.tell("standalone services are not imported: " + String.join(", ", old.alone()) + ". Add them to a compose file, or create them with: stackctl service create");
             }
             return code.number();
         }
@@ -118,20 +115,22 @@ public final class ImportCommand implements Callable<Integer> {
     private List<String> stacks(OldSwarm old) throws CommandException {
         for (var name : named) {
             if (!old.stacks().contains(name)) {
-                throw CommandException.error("the old swarm has no stack " + name + "; it has: "
-                        + (old.stacks().isEmpty() ? "none" : String.join(", ", old.stacks())));
+                throw CommandException.error("the old swarm has no stack " + name + "; available stacks: " + (old.stacks().isEmpty() ? "none" : String.join(", ", old.stacks())));
             }
         }
         return named.isEmpty() ? old.stacks() : named;
     }
 
-    /** One that cannot be taken over keeps nobody from looking at the others. */
+    /**
+     * Imports one stack. A failure is printed and returned as an exit code, so that the other stacks can still be
+     * previewed.
+     */
     private ExitCode one(ClusterClient client, OldSwarm old, String stack)
             throws ClusterException, InterruptedException {
         try {
             if (new OldServices(old, stack).haveMoved()) {
                 context.tell(
-                        stack + ": has moved already; what is left of it there goes with: docker stack rm " + stack);
+                        stack + ": already migrated; remove its stopped copy from the old swarm with: docker stack rm " + stack);
                 return ExitCode.SUCCESS;
             }
             var imported = StackReader.read(old, stack, Present.in(client));
@@ -142,9 +141,7 @@ public final class ImportCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS;
             }
             if (client.stacks().stream().anyMatch(there -> there.stack().name().equals(stack))) {
-                throw CommandException.error("stack " + stack
-                        + " is here already, and would be replaced: remove it first (stackctl rm " + stack
-                        + "), or name the stacks to take over");
+                throw CommandException.error("stack " + stack + " already exists in this cluster and would be replaced: remove it first (stackctl rm " + stack + "), or list only the stacks to import");
             }
             var specs = imported.spec().services();
             return new StackMove(context, client, old, stack, wait).run(imported, logins(specs), images(specs));
@@ -163,7 +160,7 @@ public final class ImportCommand implements Callable<Integer> {
     private ExitCode back(ClusterClient client, OldSwarm old, String stack)
             throws CommandException, ClusterException, InterruptedException {
         new StackMove(context, client, old, stack, wait).back();
-        context.printLine(stack + " runs in the old swarm again");
+        context.printLine(stack + " is running in the old swarm again");
         return ExitCode.SUCCESS;
     }
 
@@ -175,7 +172,10 @@ public final class ImportCommand implements Callable<Integer> {
                 : new TreeMap<>();
     }
 
-    /** Those that have secrets first, for they run where secrets are. */
+    /**
+     * Returns the candidate helper images. Images of services with secrets come first, because they already run where
+     * the secrets are.
+     */
     private List<String> images(List<ServiceSpec> specs) {
         return helperImage.isEmpty()
                 ? Stream.concat(
@@ -189,7 +189,7 @@ public final class ImportCommand implements Callable<Integer> {
                 : List.of(helperImage);
     }
 
-    /** A file that is there already stays as it is. */
+    /** Writes the stack's compose file. An existing file is never overwritten. */
     private void write(StackSpec stack) throws CommandException {
         var exported = StackExport.of(stack);
         var text = exported.file().getBytes(StandardCharsets.UTF_8);
@@ -206,8 +206,7 @@ public final class ImportCommand implements Callable<Integer> {
             exported.warnings().forEach(context::tell);
             context.tell(stack.name() + ": written to " + file.normalize());
         } catch (FileAlreadyExistsException other) {
-            throw CommandException.error(file.normalize() + " is there already, and says something else: name another"
-                    + " folder with --output");
+            throw CommandException.error(file.normalize() + " already exists with different content: choose another directory with --output");
         } catch (IOException failure) {
             throw CommandException.error("cannot write " + file + ": " + FileErrors.reason(failure));
         }

@@ -8,14 +8,15 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * A stack of the old swarm, as this cluster would have it. Lists name only what the cluster does not have yet.
+ * A stack of the old swarm, converted for this cluster. The lists contain only objects that the cluster does not have
+ * yet.
  *
- * @param configs to bring along, by name
- * @param secrets the same, with their ids in the old swarm: what they hold is not known yet
- * @param shared names of secrets and configs among them that are not the stack's own
- * @param sharedNetworks which are not the stack's own either
- * @param conflicts what two stacks of its kind cannot have at once, such as a port
- * @param notes for the user, a line each
+ * @param configs the configs to copy, by name
+ * @param secrets the old swarm's IDs of the secrets to copy, by name; their contents have not been read yet
+ * @param shared the names of those secrets and configs that do not belong to the stack
+ * @param sharedNetworks the networks that the stack uses but does not own
+ * @param conflicts resources that the old and the new stack cannot use at the same time, such as a port
+ * @param notes messages for the user, one line each
  */
 record ImportedStack(
         StackSpec spec,
@@ -25,7 +26,7 @@ record ImportedStack(
         List<NetworkSpec> sharedNetworks,
         List<String> conflicts,
         List<String> notes) {
-    /** Contents of configs may be anybody's business, but not that of a log. */
+    /** Omits the contents of configs, which do not belong in logs. */
     @Override
     public String toString() {
         return "ImportedStack[" + spec.name() + "]";

@@ -2,25 +2,25 @@ package io.stackctl.cli.migration;
 
 import java.time.Duration;
 
-/** Bounds of what is asked of the old swarm. */
+/** Timeouts and size limits for calls to the old swarm. */
 final class Limits {
     private Limits() {}
 
-    /** How long one call of docker's command line may take. */
+    /** The timeout of one docker command. */
     static final Duration CALL = Duration.ofSeconds(60);
 
-    /** Between two looks whether tasks have started, or ended. */
+    /** The interval for polling whether tasks have started or stopped. */
     static final Duration LOOK = Duration.ofMillis(250);
 
-    /** How long the task that reads secrets may take to start: its image may have to be pulled. */
+    /** The startup timeout of the task that reads secrets, whose image may have to be pulled. */
     static final Duration SECRET_TASK = Duration.ofMinutes(2);
 
-    /** Objects that are inspected by one call. */
+    /** The number of objects inspected per command. */
     static final int INSPECTED = 100;
 
-    /** Bytes of one answer: a hundred configs of the largest size, in base64. */
+    /** The maximum size of a command's output in bytes, enough for a hundred maximum-size configs in base64. */
     static final int OUTPUT_BYTES = 160 << 20;
 
-    /** Bytes of what a call complains of. */
+    /** The maximum size of a command's error output, in bytes. */
     static final int ERROR_BYTES = 1 << 20;
 }

@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The services of a stack in the old swarm: stopped in such a way that one command starts them again. */
+/** Stops a stack's services in the old swarm in such a way that one command restarts them. */
 final class OldServices {
-    /** A label by which a stopped service is known as one that has moved. */
+    /** The label that marks a stopped service as migrated. */
     private static final String MOVED = "io.stackctl.moved";
 
-    /** States in which a container may still run, or start. */
+    /** Task states in which a container may still be running or about to start. */
     private static final List<String> ALIVE =
             List.of("New", "Allocated", "Pending", "Assigned", "Accepted", "Preparing", "Ready", "Starting", "Running");
 
@@ -26,7 +26,7 @@ final class OldServices {
         this.services = swarm.servicesOf(stack);
     }
 
-    /** Whether any of them has been stopped here. */
+    /** Returns whether an import has already stopped any of the services. */
     boolean haveMoved() {
         return services.stream().anyMatch(OldServices::hasMoved);
     }
@@ -35,7 +35,7 @@ final class OldServices {
         return OldSwarm.labels(service).containsKey(MOVED);
     }
 
-    /** Returns when no container of theirs runs any more. */
+    /** Stops the services and waits until none of their containers is running. */
     void stop(Optional<Duration> limit) throws CommandException, InterruptedException {
         for (var service : services) {
             if (!hasMoved(service)) {
@@ -52,14 +52,13 @@ final class OldServices {
                 return;
             }
             if (limit.isPresent() && System.nanoTime() - started > limit.get().toNanos()) {
-                throw CommandException.error("the old swarm still runs " + String.join(", ", running) + " after "
-                        + limit.get().toSeconds() + " s");
+                throw CommandException.error("the old swarm is still running " + String.join(", ", running) + " after " + limit.get().toSeconds() + " s");
             }
             TimeUnit.NANOSECONDS.sleep(Limits.LOOK.toNanos());
         }
     }
 
-    /** A job has run, and has no replicas to take away. */
+    /** Returns the update flags that remove all of a service's tasks. A job has already run and needs none. */
     private static List<String> nowhere(JsonNode service) {
         var mode = service.path("Spec").path("Mode");
         if (mode.has("Replicated")) {
@@ -78,7 +77,7 @@ final class OldServices {
                 .toList();
     }
 
-    /** As they were before {@link #stop}. */
+    /** Restores the services to their state before {@link #stop}. */
     void startAgain() throws CommandException, InterruptedException {
         for (var service : services) {
             var name = OldSwarm.name(service);

@@ -14,12 +14,12 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A Docker swarm as one of its managers tells it. Everything is read once, and in the words of the Engine API.
+ * A snapshot of a Docker swarm, read once from one of its managers, in the Docker Engine API's format.
  *
- * @param cluster its id
- * @param node the manager that was asked
- * @param hostnames of nodes, by their ids
- * @param networks by id, as are secrets and configs
+ * @param cluster the swarm's ID
+ * @param node the ID of the queried manager
+ * @param hostnames the nodes' hostnames, by ID
+ * @param networks the networks by ID; secrets and configs are keyed the same way
  */
 record OldSwarm(
         DockerTool docker,
@@ -34,8 +34,7 @@ record OldSwarm(
     static OldSwarm read(DockerTool docker) throws CommandException, InterruptedException {
         var swarm = docker.json("info", "--format", "{{json .Swarm}}");
         if (!swarm.path("ControlAvailable").asBoolean(false)) {
-            throw CommandException.error("this is no manager of a Docker swarm, but "
-                    + swarm.path("LocalNodeState").asString("inactive") + ": name one that is");
+            throw CommandException.error("--from-swarm must point to a Docker swarm manager, but this engine is not a manager (swarm state: " + swarm.path("LocalNodeState").asString("inactive") + ")");
         }
         var hostnames = new TreeMap<String, String>();
         for (var node : docker.all("node")) {
@@ -55,7 +54,7 @@ record OldSwarm(
                 byId(docker.all("config")));
     }
 
-    /** Networks of the engines themselves are in no list, and services have them by id. */
+    /** Adds the engines' predefined networks, which services reference by ID but which are not listed. */
     private static void addPredefined(
             DockerTool docker, Collection<JsonNode> services, SortedMap<String, JsonNode> networks)
             throws CommandException, InterruptedException {
@@ -93,27 +92,27 @@ record OldSwarm(
         return labels;
     }
 
-    /** The stack that an object belongs to. */
+    /** Returns the stack that an object belongs to. */
     static Optional<String> stack(JsonNode object) {
         var own = object.has("Spec") ? object.path("Spec").path("Labels") : object.path("Labels");
         return Optional.of(own.path(Namespace.LABEL).asString("")).filter(name -> !name.isEmpty());
     }
 
-    /** Those that have services. */
+    /** Returns the names of the stacks that have services. */
     List<String> stacks() {
         var names = new TreeSet<String>();
         services.forEach(service -> stack(service).ifPresent(names::add));
         return List.copyOf(names);
     }
 
-    /** Empty for the name of none. */
+    /** Returns a stack's services, or an empty list if there is no such stack. */
     List<JsonNode> servicesOf(String stack) {
         return services.stream()
                 .filter(service -> stack(service).equals(Optional.of(stack)))
                 .toList();
     }
 
-    /** Names of services that were made one by one. */
+    /** Returns the names of the standalone services. */
     List<String> alone() {
         return services.stream()
                 .filter(service -> stack(service).isEmpty())
@@ -122,7 +121,7 @@ record OldSwarm(
                 .toList();
     }
 
-    /** Where the tasks of a service are meant to run now, by the names of the machines. */
+    /** Returns the hostnames of the nodes on which the service's tasks should currently be running. */
     Collection<String> places(String service) throws CommandException, InterruptedException {
         return new TreeSet<>(new ArrayList<>(
                 docker.lines("service", "ps", "--filter", "desired-state=running", "--format", "{{.Node}}", service)));
@@ -134,7 +133,7 @@ record OldSwarm(
                 .findFirst();
     }
 
-    /** Whether the cluster has it by itself. */
+    /** Returns whether this is the ingress network, which the cluster creates itself. */
     static boolean isIngress(JsonNode network) {
         return name(network).equals(NetworkSpec.INGRESS);
     }

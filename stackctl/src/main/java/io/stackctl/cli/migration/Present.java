@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Names that the cluster has already: what is there is used as it is. */
+/** The names of objects that already exist in the cluster. They are reused unchanged. */
 record Present(Set<String> secrets, Set<String> configs, Set<String> networks) {
     static Present in(ClusterClient client) throws ClusterException, InterruptedException {
         return new Present(

@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A task of the old swarm that has secrets as files in memory, where they are read: the swarm tells them to nobody but tasks. They come
- * over the connection to its engine, and touch no log, no disk and no command line.
+ * Reads secrets from the old swarm through a temporary task, because swarm mode reveals secrets only to tasks, as
+ * in-memory files. The contents travel over the connection to the engine and never reach a log, a disk or a command
+ * line.
  */
 final class SecretTask {
     private static final List<String> ENDED =
@@ -28,10 +29,10 @@ final class SecretTask {
     }
 
     /**
-     * What the secrets hold, by their names.
+     * Returns the contents of the secrets, by name.
      *
-     * @param ids by name
-     * @param images to try one after the other, until one has the program {@code cat}
+     * @param ids the secrets' IDs, by name
+     * @param images the images to try in order, until an image has {@code cat}
      */
     static SortedMap<String, Bytes> read(OldSwarm swarm, SortedMap<String, String> ids, List<String> images)
             throws CommandException, InterruptedException {
@@ -44,10 +45,7 @@ final class SecretTask {
             }
         }
         if (!ids.isEmpty()) {
-            throw CommandException.error("the secrets cannot be read by a task on "
-                    + swarm.hostnames().get(swarm.node())
-                    + ", which has to take tasks and an image with the program cat (--helper-image): "
-                    + String.join("; ", reasons));
+            throw CommandException.error("cannot read the secrets with a task on " + swarm.hostnames().get(swarm.node()) + "; that node must accept tasks, and the image must contain cat (see --helper-image): " + String.join("; ", reasons));
         }
         return new TreeMap<>();
     }
@@ -57,9 +55,9 @@ final class SecretTask {
         var command = new ArrayList<>(List.of("service", "create", "--detach", "--quiet", "--no-resolve-image"));
         command.addAll(List.of("--name", name, "--constraint", "node.id==" + swarm.node()));
         command.addAll(List.of("--restart-condition", "none", "--log-driver", "none"));
-        // It waits for somebody to type at a terminal that nobody has.
+        // Keeps the container running: cat waits forever for input on an unattached terminal.
         command.addAll(List.of("--tty", "--entrypoint", "cat"));
-        // As a container's first process it ignores SIGTERM, and the secrets would stay for its whole grace.
+        // As PID 1, cat ignores SIGTERM, so the secrets would stay mounted for the whole grace period.
         command.addAll(List.of("--stop-signal", "SIGKILL"));
         ids.forEach((secret, id) -> command.addAll(List.of("--secret", "source=" + secret + ",target=" + id)));
         command.add(image);
@@ -81,7 +79,7 @@ final class SecretTask {
         try {
             var _ = swarm.docker().text("service", "rm", name);
         } catch (CommandException neverMade) {
-            // What kept it from being made is told.
+            // The service was never created, and the caller reports why.
         }
     }
 
@@ -96,7 +94,7 @@ final class SecretTask {
                 }
                 if (hasEnded(status)) {
                     throw CommandException.error(
-                            status.path("Err").asString(status.path("Message").asString("it ended")));
+                            status.path("Err").asString(status.path("Message").asString("the task exited")));
                 }
             }
             TimeUnit.NANOSECONDS.sleep(Limits.LOOK.toNanos());

@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One service of the old swarm as one of ours. Nodes have other ids here; and where a volume's data lies on one machine, the service
- * stays with it.
+ * Converts one service of the old swarm. Node IDs differ in this cluster, so constraints on them become hostname
+ * constraints. A service whose volume data is on a single host is pinned to that host.
  */
 final class ServiceImport {
     private static final String HOSTNAME = "node.hostname";
@@ -30,7 +30,7 @@ final class ServiceImport {
     private final String name;
     private final List<String> notes;
 
-    /** {@code notes}: for the user; more may come. */
+    /** Messages for the user are appended to {@code notes}. */
     ServiceImport(OldSwarm swarm, JsonNode service, List<String> notes) {
         this.swarm = swarm;
         this.service = service;
@@ -42,12 +42,12 @@ final class ServiceImport {
         try {
             var json = (ObjectNode) service.path("Spec").deepCopy();
             if (json.path("TaskTemplate").path("Placement") instanceof ObjectNode placement) {
-                // Those of its image, which are looked up again.
+                // The platforms come from the image and are looked up again.
                 placement.remove("Platforms");
             }
             var spec = new SpecReader(NewService.of(name, "none"), known()).read(new Part("ServiceSpec", json));
             if (spec.mode() instanceof Mode.ReplicatedJob || spec.mode() instanceof Mode.GlobalJob) {
-                notes.add("service " + name + " is a job, and runs once more here");
+                notes.add("service " + name + " is a job and will run again in this cluster");
             }
             var constraints = new ArrayList<Constraint>();
             spec.placement().constraints().forEach(constraint -> constraints.add(translated(constraint)));
@@ -90,7 +90,10 @@ final class ServiceImport {
                 : constraint;
     }
 
-    /** The machine that has the data of its volumes, where nothing else says that it has to run there. */
+    /**
+     * Returns a constraint that pins the service to the node with its volume data, unless it already has that
+     * constraint.
+     */
     private Optional<Constraint> place(ServiceSpec spec, List<Constraint> constraints)
             throws CommandException, InterruptedException {
         var volumes = spec.container().mounts().stream()
@@ -107,12 +110,10 @@ final class ServiceImport {
             if (constraints.contains(only)) {
                 return Optional.empty();
             }
-            notes.add("service " + name + " is bound to " + only.value() + ", where the data of its volumes is");
+            notes.add("service " + name + " is pinned to " + only.value() + ", which holds its volume data");
             return Optional.of(only);
         }
-        notes.add("service " + name + " has volumes with data on "
-                + (places.isEmpty() ? "no machine that it runs on now" : String.join(", ", places))
-                + ": see that its constraints lead each task to its data");
+        notes.add("service " + name + " has volumes with data on " + (places.isEmpty() ? "unknown nodes (it has no running tasks)" : String.join(", ", places)) + ": make sure that its constraints place each task on the node with its data");
         return Optional.empty();
     }
 }

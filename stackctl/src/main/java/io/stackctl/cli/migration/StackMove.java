@@ -21,8 +21,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Takes one stack over. Everything is prepared while the old one runs. It is stopped last: behind the new one where both can run, and
- * right before it where they would fight for a port or a volume. If the new one fails, it goes and the old one runs again.
+ * Migrates one stack. Everything is prepared while the old stack is running. The old stack is stopped after the new
+ * stack has started if both can run together, and just before if they would conflict over a port or volume. If the new
+ * stack fails, it is removed and the old stack is restarted.
  */
 final class StackMove {
     private final CommandContext context;
@@ -41,18 +42,18 @@ final class StackMove {
         this.wait = wait;
     }
 
-    /** {@code logins}: to registries; {@code images}: for the task that reads secrets. */
+    /** {@code logins} holds registry credentials; {@code images} holds candidates for the task that reads secrets. */
     ExitCode run(ImportedStack imported, SortedMap<String, String> logins, List<String> images)
             throws CommandException, ClusterException, InterruptedException {
         if (!imported.secrets().isEmpty()) {
-            context.tell(stack + ": reading " + imported.secrets().size() + " secrets in the old swarm");
+            context.tell(stack + ": reading " + imported.secrets().size() + " secrets from the old swarm");
         }
         var secrets = SecretTask.read(swarm, imported.secrets(), images);
         share(imported, secrets);
         var whole = StackReader.read(swarm, stack, Present.in(client));
         secrets.keySet().retainAll(whole.secrets().keySet());
         var request = StackRequest.of(context, whole, secrets, logins);
-        // Refuses what cannot be placed, while nothing has changed for anybody.
+        // Fails if the stack cannot be scheduled, before any running service is affected.
         var _ = client.plan(request);
         try (var lock = lock()) {
             return takeOver(request, lock, whole.conflicts());
@@ -68,7 +69,7 @@ final class StackMove {
                 holder -> context.tell("waiting: " + holder));
     }
 
-    /** What several stacks use is nobody's own, as in the old swarm. */
+    /** Creates the objects that several stacks share. As in the old swarm, no stack owns them. */
     private void share(ImportedStack imported, SortedMap<String, Bytes> secrets)
             throws ClusterException, InterruptedException {
         for (var network : imported.sharedNetworks()) {
@@ -96,7 +97,7 @@ final class StackMove {
         boolean moved = false;
         try (var _ = new Interruption(this::interrupted)) {
             if (stopFirst) {
-                context.tell(stack + ": stopping the old one first, for both want " + String.join(", ", conflicts));
+                context.tell(stack + ": stopping the old stack first, because both stacks need " + String.join(", ", conflicts));
                 old.stop(wait.limit());
             }
             var deployed = client.deploy(request, lock);
@@ -112,7 +113,7 @@ final class StackMove {
             return code;
         } finally {
             if (!moved) {
-                context.tell(stack + ": going back to the old one");
+                context.tell(stack + ": rolling back to the old stack");
                 back(lock);
             }
         }
@@ -121,11 +122,10 @@ final class StackMove {
     private void interrupted() {
         context.terminal()
                 .err()
-                .println("\ninterrupted: " + stack + " may be stopped in the old swarm. To go back to it, run the same"
-                        + " command with --back in the place of --deploy");
+                .println("\ninterrupted: " + stack + " may be stopped in the old swarm. To restart it there, run the same command with --back " + "instead of --deploy");
     }
 
-    /** Undoes it: removes the stack here, and starts the old one again. */
+    /** Undoes the migration: removes the stack from this cluster and restarts the old stack. */
     void back() throws CommandException, ClusterException, InterruptedException {
         try (var lock = lock()) {
             back(lock);
@@ -137,7 +137,7 @@ final class StackMove {
         if (removed.notFound().isEmpty()) {
             var code = new RemovalWait(context, client, wait).run(List.of(stack), removed.revision());
             if (code != ExitCode.SUCCESS) {
-                throw CommandException.error("stack " + stack + " still runs here, so the old one stays stopped");
+                throw CommandException.error("stack " + stack + " is still running in this cluster, so the old stack was not restarted");
             }
         }
         old.startAgain();

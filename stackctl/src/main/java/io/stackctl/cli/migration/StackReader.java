@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Makes a stack of the services that have its label in the old swarm, with what they use. */
+/** Builds a stack from the old swarm's services that carry its label, and from the objects that they use. */
 final class StackReader {
-    /** Networks of the engines themselves. */
+    /** The engines' predefined networks. */
     private static final Set<String> PREDEFINED = Set.of("bridge", "host", "none");
 
     private final OldSwarm swarm;
@@ -48,7 +48,7 @@ final class StackReader {
         this.present = present;
     }
 
-    /** {@code present}: what the cluster has already. */
+    /** Reads a stack. {@code present} lists the objects that the cluster already has. */
     static ImportedStack read(OldSwarm swarm, String stack, Present present)
             throws CommandException, InterruptedException {
         return new StackReader(swarm, stack, present).read();
@@ -99,7 +99,7 @@ final class StackReader {
         return names.stream().filter(name -> !present.contains(name)).toList();
     }
 
-    /** The stack's own. Those that others share with it are put beside. */
+    /** Returns the stack's own networks. Networks shared with other stacks are collected separately. */
     private List<NetworkSpec> networks(List<String> names) throws CommandException {
         var own = new ArrayList<NetworkSpec>();
         for (var name : names) {
@@ -116,7 +116,7 @@ final class StackReader {
         return own;
     }
 
-    /** Without its subnet: the old swarm has that, and does not say whether anybody asked for it. */
+    /** Drops the subnet, because the old swarm is still using it and does not report whether it was set explicitly. */
     private NetworkSpec network(JsonNode network) throws CommandException {
         try {
             var body = (ObjectNode) network.deepCopy();
@@ -131,9 +131,7 @@ final class StackReader {
     private void secret(String name) throws CommandException {
         var secret = found(swarm.secrets(), name, "secret");
         if (!templating(secret).isEmpty() || secret.path("Spec").hasNonNull("Driver")) {
-            throw CommandException.error("stack " + stack + ": secret " + name
-                    + " is a template or comes from a driver, and the old swarm tells only what became of it for a task:"
-                    + " make it here with `stackctl secret create`, and import the stack then");
+            throw CommandException.error("stack " + stack + ": secret " + name + " is a template or comes from a secret driver, so the old swarm exposes only its per-task " + "value: create it in this cluster with `stackctl secret create`, then import the stack again");
         }
         secrets.put(name, secret.path("ID").asString(""));
         note(secret, name);
@@ -161,7 +159,7 @@ final class StackReader {
     private JsonNode found(Map<String, JsonNode> objects, String name, String kind) throws CommandException {
         return OldSwarm.named(objects, name)
                 .orElseThrow(() -> CommandException.error(
-                        "stack " + stack + ": " + kind + " " + name + " is not in the old swarm any more"));
+                        "stack " + stack + ": " + kind + " " + name + " no longer exists in the old swarm"));
     }
 
     private static String templating(JsonNode content) {

@@ -12,13 +12,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What the managers are asked for an imported stack. */
+/** Builds the deploy request for an imported stack. */
 final class StackRequest {
     private static final Bytes UNKNOWN = Bytes.of(new byte[] {' '});
 
     private StackRequest() {}
 
-    /** {@code secrets}: what the stack's own hold, by name. */
+    /** {@code secrets} holds the contents of the stack's own secrets, by name. */
     static Requests.Deploy of(
             CommandContext context,
             ImportedStack imported,
@@ -40,25 +40,30 @@ final class StackRequest {
                 secrets,
                 configs,
                 false,
-                // Exactly the images that run there.
+                // Use exactly the images that the old swarm runs.
                 Requests.ResolveImage.NEVER,
                 allowPending,
                 StackInput.author(context),
                 "imported from a Docker swarm",
                 Optional.empty(),
                 logins,
-                // The old swarm may let go of its ports later than it says that its tasks have ended.
+                // The old swarm may release its ports some time after it reports its tasks as stopped.
                 new Requests.Conduct("", Optional.empty(), 0, Optional.empty(), true));
     }
 
-    /** To be looked at alone, also where no node can take a task: nobody has read the secrets yet. */
+    /**
+     * Builds a request for planning only. It allows pending tasks and has placeholders for the secrets, which have not
+     * been read yet.
+     */
     static Requests.Deploy preview(CommandContext context, ImportedStack imported) {
         var secrets = new TreeMap<String, Bytes>();
         imported.secrets().keySet().forEach(name -> secrets.put(name, UNKNOWN));
         return of(context, withSharedNetworks(imported), secrets, new TreeMap<>(), true);
     }
 
-    /** Those that would be made first would be missing now. */
+    /**
+     * Adds the shared networks to the stack. A real import creates them first, but in a preview they do not exist yet.
+     */
     private static ImportedStack withSharedNetworks(ImportedStack imported) {
         var spec = imported.spec();
         var shared = imported.sharedNetworks();

@@ -1,4 +1,7 @@
-/** Moves stacks from a Docker swarm into the cluster: {@code ImportCommand} says how, {@code StackMove} does it for one stack. */
+/**
+ * Migrates stacks from a Docker swarm to the cluster. {@code ImportCommand} defines the command, and {@code StackMove}
+ * migrates one stack.
+ */
 @NullMarked
 package io.stackctl.cli.migration;
 

@@ -3,7 +3,7 @@ package io.stackctl.cli.output;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Spans of time as people and Go write them. */
+/** Formats durations in human-readable and Go-like forms. */
 public final class Durations {
     private static final int HOURS_A_DAY = 24;
     private static final int HOURS_A_WEEK = 24 * 7;
@@ -12,7 +12,7 @@ public final class Durations {
 
     private Durations() {}
 
-    /** As docker's tables say it: {@code About a minute}, {@code 5 minutes}. */
+    /** Formats a duration like Docker's tables: {@code About a minute}, {@code 5 minutes}. */
     public static String human(Duration duration) {
         long seconds = duration.toSeconds();
         if (seconds < 1) {
@@ -41,7 +41,10 @@ public final class Durations {
         return duration.toHours() / HOURS_A_YEAR + " years";
     }
 
-    /** Exact to a tenth below a minute, to a second above: {@code 7.1s}, {@code 9m51s}, {@code 2h3m}. */
+    /**
+     * Formats a duration compactly, to a tenth of a second if it is under a minute: {@code 7.1s}, {@code 9m51s}, {@code
+     * 2h3m}.
+     */
     public static String brief(Duration duration) {
         Duration shown = duration.isNegative() ? Duration.ZERO : duration;
         if (shown.toMillis() < 59_950) {

@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * What a list looks like when the user asks for nothing else.
+ * The default formats of a list.
  *
- * @param table the template of a row
- * @param quiet the template of a row under {@code -q}
- * @param raw the template of a row under {@code --format raw}
- * @param headers of each field that a template may name
+ * @param table the row template
+ * @param quiet the row template for {@code -q}
+ * @param raw the row template for {@code --format raw}
+ * @param headers the column header of each field that a template may use
  */
 public record Layout(String table, String quiet, String raw, SequencedMap<String, String> headers) {
     public Layout {
@@ -19,9 +19,9 @@ public record Layout(String table, String quiet, String raw, SequencedMap<String
     }
 
     /**
-     * A layout with its headers in a row.
+     * Creates a layout from a flat list of headers.
      *
-     * @param fieldsAndHeaders the name of a field, its header, the next name, and so on
+     * @param fieldsAndHeaders alternating field names and headers
      */
     public static Layout of(String table, String quiet, String raw, String... fieldsAndHeaders) {
         var headers = new LinkedHashMap<String, String>();
@@ -31,7 +31,7 @@ public record Layout(String table, String quiet, String raw, SequencedMap<String
         return new Layout(table, quiet, raw, headers);
     }
 
-    /** Fields without a header are empty there, and methods give back what they were asked for. */
+    /** Returns the header row. Fields without a header are empty, and methods return their argument. */
     Value headerRow(SequencedMap<String, Value> row) {
         var fields = new LinkedHashMap<String, Value>();
         row.forEach((name, value) -> {

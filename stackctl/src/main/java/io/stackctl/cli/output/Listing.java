@@ -8,13 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/** Prints rows in the way that the user asked for. */
+/** Prints rows in the requested output format. */
 public final class Listing {
     private final Layout layout;
     private final Output output;
     private final boolean quiet;
 
-    /** @param quiet docker's {@code -q}; it matters to the default table and to {@code raw} alone */
+    /** @param quiet Docker's {@code -q}; it affects only the default table and {@code raw} */
     public Listing(Layout layout, Output output, boolean quiet) {
         this.layout = layout;
         this.output = output;
@@ -22,9 +22,9 @@ public final class Listing {
     }
 
     /**
-     * The whole text, each line with its end.
+     * Returns the complete output, with a line break after every line.
      *
-     * @throws io.stackctl.template.TemplateException if the user's template is wrong
+     * @throws io.stackctl.template.TemplateException if the user's template is invalid
      */
     public String print(List<Value.Struct> rows) {
         return switch (output) {
@@ -88,7 +88,7 @@ public final class Listing {
         return text.toString();
     }
 
-    /** In a shell's quotes a template holds a backslash and a letter, not a tab. */
+    /** Expands escape sequences, because a shell-quoted template contains a backslash and a letter instead of a tab. */
     private static String unescaped(String template) {
         return template.strip().replace("\\t", "\t").replace("\\n", "\n");
     }

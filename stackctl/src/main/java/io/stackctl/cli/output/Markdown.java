@@ -3,7 +3,7 @@ package io.stackctl.cli.output;
 import io.stackctl.template.TerminalText;
 import java.util.List;
 
-/** Markdown that untrusted text cannot break out of. */
+/** Builds Markdown that untrusted text cannot break out of. */
 public final class Markdown {
     private static final int SHORTEST_FENCE = 3;
 

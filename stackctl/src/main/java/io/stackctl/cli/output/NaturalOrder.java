@@ -3,11 +3,14 @@ package io.stackctl.cli.output;
 import java.util.Comparator;
 import java.util.function.Function;
 
-/** The order that people expect: {@code web-2} before {@code web-10}. Digits come before other letters. */
+/** Natural sort order: {@code web-2} before {@code web-10}. Digits sort before other characters. */
 public final class NaturalOrder implements Comparator<String> {
     public static final NaturalOrder COMPARATOR = new NaturalOrder();
 
-    /** By their names. What {@code Comparator.comparing} makes is in no cache of classes, and takes short commands some milliseconds. */
+    /**
+     * Compares by name. Avoids {@code Comparator.comparing}, whose lambdas are not in the AOT cache and cost short
+     * commands a few milliseconds.
+     */
     public static <T> Comparator<T> by(Function<T, String> name) {
         return (left, right) -> COMPARATOR.compare(name.apply(left), name.apply(right));
     }
@@ -43,7 +46,7 @@ public final class NaturalOrder implements Comparator<String> {
         return Integer.compare(a.length() - i, b.length() - j);
     }
 
-    /** Of two equal numbers the one with fewer zeros in front is the lesser. */
+    /** If two numbers are equal, the number with fewer leading zeros sorts first. */
     private static int numbers(String a, String b) {
         String left = a.replaceFirst("^0+", "");
         String right = b.replaceFirst("^0+", "");

@@ -2,18 +2,18 @@ package io.stackctl.cli.output;
 
 import java.util.Optional;
 
-/** How the user wants a list: docker's {@code --format}, or our {@code -o}. */
+/** The output format of a list, selected with Docker's {@code --format} or stackctl's {@code -o}. */
 public sealed interface Output {
-    /** A table, of the layout's own columns or of those in the template. */
+    /** A table with the layout's default columns or the template's columns. */
     record Table(Optional<String> template) implements Output {}
 
-    /** Each row through a template, a line break after it. */
+    /** A template applied to each row, followed by a line break. */
     record Template(String text) implements Output {}
 
-    /** Docker's {@code raw}: a line for each field. */
+    /** Docker's {@code raw} format: one line per field. */
     record Raw() implements Output {}
 
-    /** One JSON object a line, as docker prints it. */
+    /** One JSON object per line, as Docker prints it. */
     record JsonLines() implements Output {}
 
     /** One JSON document. */
@@ -22,7 +22,7 @@ public sealed interface Output {
     /** One YAML document. */
     record Yaml() implements Output {}
 
-    /** What docker's {@code --format} means; empty is the default table. */
+    /** Parses the value of Docker's {@code --format}. An empty value selects the default table. */
     static Output ofFormat(String format) {
         if (format.isEmpty() || format.equals("table")) {
             return new Table(Optional.empty());

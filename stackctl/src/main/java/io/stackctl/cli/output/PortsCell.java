@@ -19,8 +19,8 @@ public final class PortsCell {
     private PortsCell() {}
 
     /**
-     * Of a service: its ingress ports. Neighbours are joined when published and target ports both run on, or when many
-     * published ports lead to one target.
+     * Formats a service's ingress ports. Consecutive ports are merged into a range if published and target ports are
+     * both consecutive, or if several published ports map to one target.
      */
     public static String ofService(List<PortSpec> ports) {
         var runs = new ArrayList<Run>();
@@ -40,7 +40,7 @@ public final class PortsCell {
         return String.join(", ", runs.stream().map(Run::text).toList());
     }
 
-    /** Of a task: the ports of its node that lead to it alone. */
+    /** Formats a task's host-mode ports. */
     public static String ofTask(List<HostPort> ports) {
         return String.join(
                 ",",

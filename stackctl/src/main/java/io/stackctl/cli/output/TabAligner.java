@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Aligns cells that end in a tab, as docker's tables are aligned: a column is as wide as its widest cell and three
- * blanks, at least ten, over all lines in a row that have it. What comes after a line's last tab is no cell.
+ * Aligns tab-terminated cells like Docker's tables. A column is three spaces wider than its widest cell and at least
+ * ten wide, measured over consecutive lines that have the column. Text after a line's last tab is not a cell.
  */
 final class TabAligner {
     private static final int MIN_WIDTH = 10;

@@ -14,7 +14,7 @@ public final class Yaml {
 
     private Yaml() {}
 
-    /** One document; ends with a line break. */
+    /** Returns one YAML document that ends with a line break. */
     public static String write(Value value) {
         var style = YAMLFactory.builder()
                 .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)

@@ -7,14 +7,14 @@ import io.stackctl.plan.PlanStep;
 import java.util.List;
 
 /**
- * What a wait is for.
+ * The change that a command waits for.
  *
- * @param revision of the cluster; states before it tell of the time before the deploy
- * @param stackRevision the stack's own number that the deploy made or met
+ * @param revision the cluster revision of the change; earlier statuses predate the deploy
+ * @param stackRevision the stack revision that the deploy created or found
  * @param changed whether the deploy changed anything
- * @param steps of the deploy's plan
- * @param unchecked services whose registry did not say whether there is a newer image
- * @param back it was asked to go back: having done so is success
+ * @param steps the steps of the deploy's plan
+ * @param unchecked services whose registry could not be checked for a newer image
+ * @param back whether a rollback was requested, so that having rolled back counts as success
  */
 public record Expectation(
         Revision revision,
@@ -27,12 +27,12 @@ public record Expectation(
         this(revision, stackRevision, changed, steps, List.of(), false);
     }
 
-    /** The same for a rollback that was asked for. */
+    /** Returns a copy for a requested rollback. */
     public Expectation goingBack() {
         return new Expectation(revision, stackRevision, changed, steps, unchecked, true);
     }
 
-    /** Of one service by itself: its version stands for the revision. */
+    /** Returns the expectation for a single service, whose version takes the place of the stack revision. */
     public static Expectation of(ServiceChanged service) {
         return new Expectation(
                 service.revision(), service.version(), service.changed(), service.steps(), service.unchecked(), false);
@@ -48,11 +48,13 @@ public record Expectation(
                 false);
     }
 
-    /** What is said when nothing changes. An image that nobody could ask for may have changed, and is not called the same. */
+    /**
+     * Returns the message for a deploy that changes nothing. It mentions images that could not be checked, because they
+     * may have changed.
+     */
     public static String unchanged(List<String> unchecked) {
         return unchecked.isEmpty()
                 ? "nothing to change"
-                : "nothing to change as far as is known: the image of " + Words.some(unchecked)
-                        + " could not be checked";
+                : "no known changes: could not check the image of " + Words.some(unchecked);
     }
 }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Another look, in groups that fold, with an annotation for each failure, for a GitHub runner. */
+/**
+ * Wraps another printer for GitHub Actions: puts its output in collapsible groups and adds an annotation for each
+ * failure.
+ */
 final class GitHubProgress implements ProgressPrinter {
     private final ProgressPrinter look;
     private final WorkflowCommands commands;
@@ -16,7 +19,7 @@ final class GitHubProgress implements ProgressPrinter {
     private final SortedMap<String, Place> places;
     private boolean open;
 
-    /** {@code places}: where each service stands in the user's files. */
+    /** {@code places} holds each service's location in the compose files. */
     GitHubProgress(ProgressPrinter look, WorkflowCommands commands, String subject, SortedMap<String, Place> places) {
         this.look = look;
         this.commands = commands;

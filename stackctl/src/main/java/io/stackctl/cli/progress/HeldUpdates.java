@@ -4,18 +4,18 @@ import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cluster.Progress;
 import java.util.List;
 
-/** Updates that stand still because a user wanted it: after the first tasks of a canary, or paused by hand. */
+/** Describes updates that are on hold at the user's request: after the first tasks of a canary, or paused manually. */
 public final class HeldUpdates {
     private HeldUpdates() {}
 
-    /** What is said of each such service by who lists tasks, with what the user may do. */
+    /** Returns a note for each held service, with the command that continues its update. Shown with task lists. */
     public static List<String> notes(List<ServiceState> services) {
         return services.stream()
                 .filter(service -> asked(service) && !service.service().stopped())
                 .map(service -> service.name() + ": " + state(service) + ", " + why(service) + "; "
                         + (isCanary(service)
-                                ? "go on with: stackctl promote " + target(service)
-                                : "go on with: stackctl service resume " + service.name()))
+                                ? "continue with: stackctl promote " + target(service)
+                                : "continue with: stackctl service resume " + service.name()))
                 .toList();
     }
 
@@ -23,7 +23,7 @@ public final class HeldUpdates {
         return service.stackName().orElse(service.name());
     }
 
-    /** Whether all that stands still does so because of canaries that serve. */
+    /** Returns whether every paused service is a canary that is waiting for promotion. */
     static boolean onlyCanaries(List<ServiceState> services) {
         return !paused(services).isEmpty()
                 && paused(services).stream()
@@ -32,7 +32,10 @@ public final class HeldUpdates {
                                 && !service.service().stopped());
     }
 
-    /** Whether somebody has only to say that it may go on; what was stopped gets no further by itself. */
+    /**
+     * Returns whether every paused service is only waiting for the user to continue it. A stopped service does not
+     * count, because it cannot make progress.
+     */
     static boolean onlyAsked(List<ServiceState> services) {
         return !paused(services).isEmpty()
                 && paused(services).stream()
@@ -40,7 +43,7 @@ public final class HeldUpdates {
                                 service -> asked(service) && !service.service().stopped());
     }
 
-    /** {@code web: 1 of 4 tasks have the new version, as asked for}. */
+    /** Describes each paused service as its short name and the reason, separated by semicolons. */
     static String canaries(List<ServiceState> services) {
         return String.join(
                 "; ",

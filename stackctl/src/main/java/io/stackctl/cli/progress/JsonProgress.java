@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** One JSON object a line for programs: each state that differs, what happened, what was said. */
+/** Prints one JSON object per line for scripts: each changed state, each event and each remark. */
 final class JsonProgress implements ProgressPrinter {
     private final PrintStream err;
     private final String stack;

@@ -2,28 +2,31 @@ package io.stackctl.cli.progress;
 
 import java.time.Duration;
 
-/** Every bound of the progress display. */
+/** Limits and intervals of the progress display. */
 public final class Limits {
     private Limits() {}
 
-    /** A plain log says at least this often what it waits for. */
+    /** The longest interval at which plain output reports what it is waiting for. */
     static final Duration HEARTBEAT = Duration.ofSeconds(30);
 
-    /** How often a live view is drawn. */
+    /** The redraw interval of the live view. */
     static final Duration FRAME = Duration.ofMillis(120);
 
-    /** Services of a live view; more would scroll the screen away. */
+    /** The maximum number of services in the live view; more would scroll off the screen. */
     static final int LIVE_LINES = 40;
 
-    /** Lines shown of a failed task's log. */
+    /** The number of log lines shown for a failed task. */
     public static final int LOG_EXCERPT_LINES = 10;
 
-    /** How long the first state of a stack may take where the user's own time is over before it. */
+    /** How long to wait for a stack's first status, even if the user's timeout is shorter. */
     public static final Duration FIRST_STATE = Duration.ofSeconds(5);
 
-    /** Failures of one service that are told with their logs in one wait: a crash loop must not fill the screen. */
+    /**
+     * The maximum number of failures per service that one wait prints with logs, so that a crash loop does not fill the
+     * screen.
+     */
     public static final int FAILURES_OF_SERVICE = 3;
 
-    /** How long the log of a failed task may take to arrive. */
+    /** The timeout for fetching a failed task's log. */
     public static final Duration LOG_EXCERPT_TIME = Duration.ofSeconds(5);
 }

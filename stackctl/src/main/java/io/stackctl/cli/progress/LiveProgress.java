@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 
-/** One line a service, drawn again in place, on a terminal. Lines are cut to its width so that none wraps. */
+/**
+ * Draws one line per service on a terminal and redraws it in place. Lines are truncated to the terminal's width so that
+ * they do not wrap.
+ */
 final class LiveProgress implements ProgressPrinter {
     private static final String[] FRAMES = {"⠋", "⠙", "⠹", "⠸", "⠼", "⠴", "⠦", "⠧", "⠇", "⠏"};
     private static final String CLEAR_BELOW = "\u001b[J";
@@ -23,7 +26,10 @@ final class LiveProgress implements ProgressPrinter {
     private int drawn;
     private int frame;
 
-    /** Draws on {@code err}; {@code width} is asked at each drawing. {@code whole}: the name of what is waited for. */
+    /**
+     * Draws on {@code err}. {@code width} is read at each redraw; {@code whole} is the name of the awaited stack or
+     * service.
+     */
     LiveProgress(PrintStream err, String whole, boolean colour, IntSupplier width) {
         this.err = err;
         this.whole = whole;
@@ -74,7 +80,7 @@ final class LiveProgress implements ProgressPrinter {
         drawn = lines.size();
     }
 
-    /** As bytes, because the stream escapes control sequences in text. */
+    /** Writes bytes, because the stream escapes control sequences in text. */
     private void control(String text) {
         err.writeBytes(text.getBytes(StandardCharsets.UTF_8));
     }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Services with a schedule, and when their next run begins. */
+/** Describes when scheduled services run next. */
 public final class NextRuns {
     private NextRuns() {}
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
 
-/** Whole lines with the time of day, for logs: what happened, and every 30 seconds what is waited for. */
+/** Prints timestamped lines for logs: each event, and every 30 seconds what the command is still waiting for. */
 final class PlainProgress implements ProgressPrinter {
     private static final int SUBJECT_WIDTH = 14;
 
@@ -20,7 +20,7 @@ final class PlainProgress implements ProgressPrinter {
     private final String stack;
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
-    /** No ZoneId: for the first of those Java looks for further rules of time zones in every jar. */
+    /** Not a ZoneId, because creating the first ZoneId makes Java search every jar for time zone rule providers. */
     private final TimeZone zone;
 
     private Optional<StackView> last = Optional.empty();

@@ -4,13 +4,13 @@ import io.stackctl.cluster.Task;
 import java.util.Optional;
 
 /**
- * Something worth a line of its own between two states of a stack.
+ * An event between two statuses of a stack that gets its own line of output.
  *
- * @param service the short name; empty when it concerns the whole stack
- * @param failed the task that failed, if that is what happened
+ * @param service the service's short name; empty if the event concerns the whole stack
+ * @param failed the task that failed, if the event is a failure
  */
 public record ProgressEvent(String service, String text, Optional<Task> failed) {
-    /** Whom it concerns; {@code whole}: the name of all that is waited for. */
+    /** Returns the service's name, or {@code whole} if the event concerns the whole stack. */
     String subject(String whole) {
         return service.isEmpty() ? whole : service;
     }

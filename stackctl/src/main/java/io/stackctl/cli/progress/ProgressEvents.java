@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What happened between two states of a stack, in the order of services and slots. */
+/** Derives the events between two statuses of a stack, ordered by service and slot. */
 public final class ProgressEvents {
     private final Optional<StackStatus> before;
     private final StackStatus after;
@@ -32,9 +32,9 @@ public final class ProgressEvents {
     }
 
     /**
-     * A pure function of two states.
+     * Returns the events as a pure function of two statuses.
      *
-     * @param before empty for the first state: then only what the deploy itself brought counts
+     * @param before empty for the first status, in which case only tasks that the deploy created count
      */
     public static List<ProgressEvent> between(Optional<StackStatus> before, StackStatus after, Expectation expected) {
         var events = new ProgressEvents(before, after, expected);
@@ -83,7 +83,7 @@ public final class ProgressEvents {
         }
     }
 
-    /** A task that only waits out the delay after a failure is no news: the failure was. */
+    /** Ignores a task that is only waiting out its restart delay, because the failure has already been reported. */
     private boolean newlyHeldUp(Optional<Task> earlier, Task task) {
         boolean delayed = task.attempts().total() > 0 && task.notBefore().isAfter(after.at());
         return task.alive()

@@ -5,27 +5,30 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Draws a wait on stderr. One thread calls it. */
+/** Prints the progress of a wait on stderr. Called from one thread. */
 public sealed interface ProgressPrinter
         permits LiveProgress, PlainProgress, JsonProgress, QuietProgress, GitHubProgress, ReportProgress {
-    /** A new state of the stack, and what happened since the one before. */
+    /** Shows a new state of the stack and the events since the previous state. */
     void show(StackView view, List<ProgressEvent> events, Instant now, Optional<Duration> timeLeft);
 
-    /** Nothing new came. Called at least every {@link #interval}. */
+    /** Called at least once per {@link #interval} while no new state arrives. */
     void tick(Instant now, Optional<Duration> timeLeft);
 
-    /** A task failed; below it stands the end of its log. Shown in every look. */
+    /** Shows a task failure followed by the tail of the task's log. Every output mode shows it. */
     void failed(ProgressEvent failure, List<String> log, Instant now);
 
-    /** A word on the whole stack, for those who watch. */
+    /** Shows a remark about the whole stack. */
     void remark(String text, Instant now);
 
-    /** How often the look changes by itself. */
+    /** How often the output must be refreshed when nothing changes. */
     Duration interval();
 
-    /** Leaves the cursor where other output may follow. */
+    /** Leaves the cursor where other output can follow. */
     void end();
 
-    /** It has ended, or the user ended it; {@code failure}: why it did not succeed. May come from another thread. */
+    /**
+     * Called when the wait ends or is interrupted, possibly from another thread. {@code failure} is the reason if it
+     * did not succeed.
+     */
     default void over(Optional<String> failure) {}
 }

@@ -10,37 +10,43 @@ import java.util.TimeZone;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
-/** Makes the printers. */
+/** Creates progress printers. */
 public final class ProgressPrinters {
     private ProgressPrinters() {}
 
-    /** For a terminal. {@code whole}: the name of what is waited for; {@code width}: its columns, asked at each drawing. */
+    /**
+     * Returns a printer for a terminal. {@code whole} is the name of the awaited stack or service; {@code width}
+     * supplies the terminal's columns at each redraw.
+     */
     public static ProgressPrinter live(PrintStream err, String whole, boolean colour, IntSupplier width) {
         return new LiveProgress(err, whole, colour, width);
     }
 
-    /** For a log. */
+    /** Returns a printer of timestamped lines for logs. */
     public static ProgressPrinter plain(PrintStream err, String stack, TimeZone zone) {
         return new PlainProgress(err, stack, zone);
     }
 
-    /** For a program. */
+    /** Returns a printer of JSON lines for scripts. */
     public static ProgressPrinter json(PrintStream err, String stack) {
         return new JsonProgress(err, stack);
     }
 
-    /** For nobody. */
+    /** Returns a printer that prints only failures. */
     public static ProgressPrinter quiet(PrintStream err, String whole) {
         return new QuietProgress(err, whole);
     }
 
-    /** For a GitHub runner. {@code places}: of services, by short name. */
+    /** Wraps a printer for GitHub Actions. {@code places} holds the services' source locations by short name. */
     public static ProgressPrinter gitHub(
             ProgressPrinter look, WorkflowCommands commands, String subject, SortedMap<String, Place> places) {
         return new GitHubProgress(look, commands, subject, places);
     }
 
-    /** With a report at the end. {@code services}: of the files, by short name. */
+    /**
+     * Wraps a printer to write a JUnit report at the end. {@code services} holds the short names of the services in the
+     * compose files.
+     */
     public static ProgressPrinter reporting(
             ProgressPrinter look, String stack, List<String> services, Consumer<JUnitReport> target) {
         return new ReportProgress(look, stack, services, target);

@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Says nothing of the way, only what failed on it. */
+/** Prints failures only. */
 final class QuietProgress implements ProgressPrinter {
     private final PrintStream err;
     private final String whole;
 
-    /** {@code whole}: the name of what is waited for. */
+    /** {@code whole} is the name of the awaited stack or service. */
     QuietProgress(PrintStream err, String whole) {
         this.err = err;
         this.whole = whole;

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Another look, and a report of all that was seen when it is over, however it ended. */
+/** Wraps another printer and writes a JUnit report when the wait ends, whatever the outcome. */
 final class ReportProgress implements ProgressPrinter {
     private final ProgressPrinter look;
     private final String stack;
@@ -23,7 +23,7 @@ final class ReportProgress implements ProgressPrinter {
     private Optional<StackView> last = Optional.empty();
     private boolean written;
 
-    /** {@code services}: of the files, by short name, for a deploy of which nothing was ever seen. */
+    /** {@code services} holds the short names from the compose files, for a deploy whose status never arrived. */
     ReportProgress(ProgressPrinter look, String stack, List<String> services, Consumer<JUnitReport> target) {
         this.look = look;
         this.stack = stack;
@@ -56,7 +56,7 @@ final class ReportProgress implements ProgressPrinter {
         look.remark(text, now);
     }
 
-    /** Once: an interruption comes from another thread. */
+    /** Writes the report only once, because an interrupt calls this from another thread. */
     @Override
     public synchronized void over(Optional<String> failure) {
         look.over(failure);

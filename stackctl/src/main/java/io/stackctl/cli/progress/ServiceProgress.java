@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The progress of one service by itself, summed up in docker's words. */
+/** Summarizes the progress of a single service in Docker's wording. */
 public final class ServiceProgress {
     private ServiceProgress() {}
 
@@ -16,7 +16,10 @@ public final class ServiceProgress {
         return new StackView(overall(status, services), "", services);
     }
 
-    /** {@code overall progress: 1 out of 3 tasks}, whenever that changes, after what changed it. */
+    /**
+     * Returns the events, followed by a line such as {@code overall progress: 1 out of 3 tasks} whenever that line
+     * changes.
+     */
     public static List<ProgressEvent> events(Optional<StackStatus> before, StackStatus after, Expectation expected) {
         var all = new ArrayList<ProgressEvent>();
         ProgressEvents.between(before, after, expected)

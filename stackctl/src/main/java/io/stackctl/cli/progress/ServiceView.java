@@ -3,14 +3,14 @@ package io.stackctl.cli.progress;
 import java.util.Optional;
 
 /**
- * One line of a stack's view.
+ * One service's line in the view of a stack.
  *
- * @param done slots that are as they should be, of {@code wanted}
- * @param state one or two words
+ * @param done how many of the {@code wanted} slots have converged
+ * @param state the state in one or two words
  * @param detail what is missing, or what changed
  */
 public record ServiceView(String name, Mark mark, int done, int wanted, String state, String detail) {
-    /** Carries the meaning; colour only helps. */
+    /** The status symbol. It conveys the status without color. */
     public enum Mark {
         DONE("✔"),
         MOVING("⠹"),
@@ -29,7 +29,7 @@ public record ServiceView(String name, Mark mark, int done, int wanted, String s
         }
     }
 
-    /** {@code 2/4}; empty for a service that has nothing to count. */
+    /** Returns counts such as {@code 2/4}; empty for an unchanged service. */
     Optional<String> counts() {
         return mark == Mark.UNCHANGED ? Optional.empty() : Optional.of(done + "/" + wanted);
     }

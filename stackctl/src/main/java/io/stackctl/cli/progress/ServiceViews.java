@@ -19,7 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes a line of each service. */
+/** Builds the {@link ServiceView} of a service. */
 final class ServiceViews {
     private final StackStatus status;
     private final ServiceState service;
@@ -48,7 +48,7 @@ final class ServiceViews {
         return new ServiceViews(status, service, step).view();
     }
 
-    /** While a service rolls, a slot with an older task is still to come. */
+    /** During a rolling update, a slot that still runs an older task is not done. */
     private boolean done(SlotView slot) {
         boolean current = slot.task()
                 .map(task -> task.version().equals(service.service().version()))
@@ -95,7 +95,7 @@ final class ServiceViews {
         };
     }
 
-    /** What is to change is as before until then. */
+    /** A changed service stays as it was until the pre-deploy commands have finished. */
     private boolean waitsForPreDeploy() {
         return !service.service().preDeploy()
                 && step.filter(PlanStep.Change.class::isInstance).isPresent()
@@ -104,7 +104,7 @@ final class ServiceViews {
                         .anyMatch(other -> other.preDeploy() && other.progress() instanceof Progress.Rolling);
     }
 
-    /** No failure where it was asked for, or was long before this deploy. */
+    /** A rollback is not a failure if it was requested or happened before this deploy. */
     private ServiceView rolledBack(Progress.RolledBack back) {
         return status.phase() == StackPhase.SETTLED && done == wanted
                 ? whole()
@@ -122,7 +122,7 @@ final class ServiceViews {
             return line(
                     Mark.UNCHANGED,
                     switch (keep.reason()) {
-                        case LEFT_FILE -> "kept: it left the file (--prune removes it)";
+                        case LEFT_FILE -> "kept: no longer in the compose file (--prune removes it)";
                         case UNCHANGED -> "unchanged";
                     },
                     "");
@@ -179,7 +179,7 @@ final class ServiceViews {
         return line(Mark.MOVING, older ? "updating" : "starting", missing());
     }
 
-    /** The first slot that is not done, and how it stands. */
+    /** Describes the first slot that is not done. */
     private String missing() {
         return slots.stream()
                 .filter(slot -> !done(slot))
@@ -190,7 +190,7 @@ final class ServiceViews {
 
     private String standing(SlotView slot) {
         if (slot.task().isEmpty()) {
-            return slot.label(status.nodes()) + ": not made yet";
+            return slot.label(status.nodes()) + ": not created yet";
         }
         Task task = slot.task().get();
         if (task.phase().failure()) {
@@ -208,7 +208,7 @@ final class ServiceViews {
                 + (reasons.isEmpty() ? "" : " (" + String.join("; ", reasons) + ")");
     }
 
-    /** What the deploy changed here, and how long that took. */
+    /** Describes what the deploy changed in this service and how long that took. */
     private String changes() {
         var parts = new ArrayList<String>();
         if (step.isPresent() && step.get() instanceof PlanStep.Change(var _, var fields, var effect)) {
@@ -236,7 +236,7 @@ final class ServiceViews {
         return shortImage(before, after) + " -> " + shortImage(after, before);
     }
 
-    /** The tag alone where the name stays the same. */
+    /** Returns only the tag if the repository name is unchanged. */
     private static String shortImage(String image, String other) {
         String named = image.replaceFirst("@.*", "");
         int tag = named.lastIndexOf(':');

@@ -18,22 +18,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One slot of a service and the task that tells how it stands.
+ * One slot of a service and the task that determines its state.
  *
- * @param task empty when the slot was never filled
- * @param failure the task before it, if it is there because that one failed
+ * @param task empty if the slot never had a task
+ * @param failure the previous task, if this task replaces it because it failed
  */
 record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage stage) {
-    /** How far a slot is. */
+    /** The progress of a slot. */
     enum Stage {
-        /** Its task serves, or did its work and ended well, be it until its next turn. */
+        /** The task is serving, or has completed successfully, possibly until its next periodic run. */
         DONE,
         UNDER_WAY,
-        /** Its last task failed, and no other follows. */
+        /** The last task failed and will not be replaced. */
         FAILED
     }
 
-    /** The slots that a service wants, in order; the first of them where a great many have no task yet. */
+    /**
+     * Returns the service's desired slots in order. If very many have no task yet, only the first of those are
+     * included.
+     */
     static List<SlotView> of(StackStatus status, ServiceState service) {
         return of(status, service, slots(status, service));
     }
@@ -55,7 +58,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
         return List.copyOf(views);
     }
 
-    /** What a global service has on a node that is down or behind is not waited for. */
+    /** A global service's task on a node that is down or out of sync is not waited for. */
     private static boolean isLeftOut(NodeId id, List<Node> nodes) {
         return nodes.stream()
                 .anyMatch(node -> node.id().equals(id) && (node.status().state() == Node.State.DOWN || node.behind()));
@@ -87,12 +90,12 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
         if (task.phase() == Phase.COMPLETE && mayEnd) {
             return Stage.DONE;
         }
-        // One that was lost or stopped, and runs only once, is followed by none either.
+        // A run-once task that was lost or stopped is not replaced either.
         boolean over = !task.alive() && !task.wanted();
         return over || task.phase().failure() || task.phase() == Phase.COMPLETE ? Stage.FAILED : Stage.UNDER_WAY;
     }
 
-    /** {@code task 3}, or {@code task on node-b} of a global service. */
+    /** Returns a label such as {@code task 3}, or {@code task on node-b} for a global service. */
     String label(List<Node> nodes) {
         Optional<String> node = task.flatMap(Task::node).map(id -> Words.hostname(id, nodes));
         return switch (slot) {

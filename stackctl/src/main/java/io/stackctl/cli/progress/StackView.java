@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One view of all services of a stack, as values; printers give it a look. */
+/** A snapshot of all services of a stack, as plain values that printers render. */
 public record StackView(String name, String revisions, List<ServiceView> services) {
     private static final String GAP = "   ";
 
@@ -18,7 +18,7 @@ public record StackView(String name, String revisions, List<ServiceView> service
         services = List.copyOf(services);
     }
 
-    /** A pure function of the state and of what is waited for. */
+    /** Builds the view as a pure function of the status and the expectation. */
     public static StackView of(StackStatus status, Expectation expected) {
         var services = status.services().stream()
                 .sorted(NaturalOrder.by(ServiceState::shortName))
@@ -35,7 +35,10 @@ public record StackView(String name, String revisions, List<ServiceView> service
         return "revision " + (expected.changed() && number > 1 ? (number - 1) + " -> " : "") + number;
     }
 
-    /** {@code worker 2/4, task 3 on node-b: starting; api 0/3, ...}: services that are not done, and what each lacks. */
+    /**
+     * Lists the services that are not done and what each is missing: {@code worker 2/4, task 3 on node-b: starting; api
+     * 0/3, ...}.
+     */
     public String waitingFor() {
         return String.join(
                 "; ",
@@ -47,7 +50,7 @@ public record StackView(String name, String revisions, List<ServiceView> service
                         .toList());
     }
 
-    /** The view as lines, a header first. */
+    /** Renders the view as a header followed by one line per service. */
     public List<String> lines(Optional<Duration> timeLeft) {
         int names = services.stream()
                 .mapToInt(service -> service.name().length())

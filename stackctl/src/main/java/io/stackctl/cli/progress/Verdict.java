@@ -8,7 +8,7 @@ import io.stackctl.release.Release;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a deploy has come to an end, and to which. */
+/** The outcome of a deploy, or {@link UnderWay} while it has none. */
 public sealed interface Verdict {
     record UnderWay() implements Verdict {}
 
@@ -16,19 +16,19 @@ public sealed interface Verdict {
 
     record RolledBack(String why) implements Verdict {}
 
-    /** The first tasks have the new version and serve; the others wait for the user's word. */
+    /** The canary tasks run the new version and are serving; the other tasks wait for promotion. */
     record Canary(String how) implements Verdict {}
 
-    /** It failed and stays as it is. */
+    /** The deploy failed and the stack stays as it is. */
     record Failed(String why) implements Verdict {}
 
-    /** A newer deploy took over. */
+    /** A newer deploy replaced this deploy. */
     record Superseded(long by) implements Verdict {}
 
-    /** The stack was removed meanwhile. */
+    /** The stack was removed during the wait. */
     record Gone() implements Verdict {}
 
-    /** A pure function of what the manager says. */
+    /** Derives the outcome as a pure function of the manager's status. */
     static Verdict of(StackStatus status, Expectation expected) {
         if (status.revision().compareTo(expected.revision()) < 0) {
             return new UnderWay();
@@ -38,7 +38,7 @@ public sealed interface Verdict {
         return switch (status.phase()) {
             case ABSENT, REMOVING -> new Gone();
             case ROLLED_BACK ->
-                // What went back before this deploy, or by request, is where it was meant to be.
+                // A rollback that predates this deploy, or that was requested, is the intended state.
                 !newer && (expected.back() || !expected.changed())
                         ? settled(status)
                         : new RolledBack(status.whyBack().map(Words::oneLine).orElseGet(() -> why(status)));
@@ -49,7 +49,7 @@ public sealed interface Verdict {
     }
 
     private static Verdict paused(StackStatus status, Expectation expected) {
-        // A pre-deploy job of an earlier deploy, or a service that this one prunes, says nothing about the rollout.
+        // A pre-deploy job of an earlier deploy, or a service that this deploy prunes, does not affect the outcome.
         var services = status.services().stream()
                 .filter(service -> !service.service().preDeploy() && !pruned(service, expected))
                 .toList();
@@ -81,7 +81,7 @@ public sealed interface Verdict {
                                 && Release.failure(service.service()).isPresent());
     }
 
-    /** The newer revision is the cluster's own answer to the failure of the one that is waited for. */
+    /** Returns whether the newer revision is the cluster's automatic rollback of the awaited revision. */
     private static boolean takenBack(StackStatus status, Expectation expected) {
         return status.whyBack().isPresent() && status.stackRevision() == expected.stackRevision() + 1;
     }
@@ -92,7 +92,10 @@ public sealed interface Verdict {
                         && rolling.direction() == Progress.Direction.BACK);
     }
 
-    /** No rollout is left; still every slot has to serve, for nobody may have rolled at all. */
+    /**
+     * No rollout is in progress, but every slot must still be serving, because the deploy may not have started a
+     * rollout at all.
+     */
     private static Verdict settled(StackStatus status) {
         Optional<String> failed = Optional.empty();
         for (ServiceState service : status.services()) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** How tasks are spoken of. */
+/** Describes tasks in progress output. */
 public final class Words {
     private static final Pattern NON_ZERO = Pattern.compile("^task: non-zero exit \\((\\d+)\\)");
     private static final int NAMED = 5;
@@ -33,7 +33,7 @@ public final class Words {
                 .orElse(id.value());
     }
 
-    /** What a task of the service is when all is well. */
+    /** Returns "healthy" for a service with a health check, otherwise "running". */
     static String well(ServiceState service) {
         boolean checked = service.spec()
                 .container()
@@ -44,15 +44,18 @@ public final class Words {
         return checked ? "healthy" : "running";
     }
 
-    /** The state of a task in one or two words. */
+    /** Returns the task's state in a few words. */
     public static String state(Task task, ServiceState service) {
         if (task.alive() && task.phase() == Phase.RUNNING) {
-            return task.serving() instanceof Serving.In ? well(service) : "running, not in service yet";
+            return task.serving() instanceof Serving.In ? well(service) : "running, not serving yet";
         }
         return task.phase() == Phase.NEW ? "pending" : task.phase().name().toLowerCase(Locale.ROOT);
     }
 
-    /** What is wrong with a task that runs all the same: nothing listens at its port, or its node keeps no limits. */
+    /**
+     * Returns the problems of a running task, for example that nothing listens on its port or that its node does not
+     * enforce limits.
+     */
     public static Optional<String> complaint(Task task) {
         if (!task.alive() || task.phase() != Phase.RUNNING) {
             return Optional.empty();
@@ -63,7 +66,7 @@ public final class Words {
         return wrong.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", wrong));
     }
 
-    /** Why a task ended badly, on one line: {@code exit 1 after 2.3s}, {@code exit 137: unhealthy after 40s}. */
+    /** Returns why a task failed, on one line: {@code exit 1 after 2.3s}, {@code exit 137: unhealthy after 40s}. */
     public static String failure(Task task) {
         var status = task.status();
         String why = status.error()
@@ -82,7 +85,7 @@ public final class Words {
         return at < 0 ? error : error.substring(0, at) + "unhealthy";
     }
 
-    /** What the health check said last before the task was ended for it, line by line. */
+    /** Returns the lines of the last health check output before the task was stopped as unhealthy. */
     public static List<String> probe(Task task) {
         String error = task.status().error().orElse("");
         int at = error.indexOf(UNHEALTHY + ": ");
@@ -94,7 +97,7 @@ public final class Words {
                         .toList();
     }
 
-    /** What a task waits for, if it says so. */
+    /** Returns what a task is waiting for, or an empty string if it reports nothing. */
     public static String waiting(Task task, Instant now) {
         if (task.notBefore().isAfter(now) && task.attempts().total() > 0) {
             return "restart " + task.attempts().total() + " in "
@@ -106,7 +109,7 @@ public final class Words {
         return task.status().error().map(Words::oneLine).orElse("");
     }
 
-    /** The first of many names. */
+    /** Joins the first few names and counts the rest. */
     static String some(List<String> names) {
         int more = names.size() - NAMED;
         return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))

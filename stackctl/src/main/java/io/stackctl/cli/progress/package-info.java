@@ -1,6 +1,7 @@
 /**
- * What a deploy or a removal shows while it waits, and when the wait is over. {@link io.stackctl.cli.progress.StackView}
- * and {@link io.stackctl.cli.progress.Verdict} are pure functions of the states that a manager sends; printers draw them.
+ * Progress output of a deploy or removal, and the decision that the wait is over. {@link
+ * io.stackctl.cli.progress.StackView} and {@link io.stackctl.cli.progress.Verdict} are pure functions of the statuses
+ * that a manager sends; printers render them.
  */
 @NullMarked
 package io.stackctl.cli.progress;

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
 /**
- * A program that keeps logins for docker, such as {@code docker-credential-pass}. It is asked over its standard input and
- * answers in JSON; the answer stays in memory.
+ * Runs a Docker credential helper, such as {@code docker-credential-pass}. The helper reads the request on stdin and
+ * responds in JSON; the response stays in memory.
  */
 final class CredentialProgram {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]+");
@@ -27,16 +27,16 @@ final class CredentialProgram {
     private final String program;
     private final Map<String, String> environment;
 
-    /** {@code name}: without {@code docker-credential-}. */
+    /** {@code name} is the helper's name without the {@code docker-credential-} prefix. */
     CredentialProgram(String name, Map<String, String> environment) throws CommandException {
         if (!NAME.matcher(name).matches()) {
-            throw CommandException.error("docker's config.json names a credential helper that cannot be: " + name);
+            throw CommandException.error("invalid credential helper name in Docker's config.json: " + name);
         }
         this.program = "docker-credential-" + name;
         this.environment = environment;
     }
 
-    /** The login for a server; empty when the helper has none. */
+    /** Returns the credentials for a server, or empty if the helper has none. */
     Optional<RegistryLogin> ask(String server) throws CommandException, InterruptedException {
         try {
             var command = new ProcessBuilder(path(), "get").redirectError(ProcessBuilder.Redirect.INHERIT);
@@ -51,13 +51,13 @@ final class CredentialProgram {
                 process.destroyForcibly();
             }
         } catch (TimeoutException late) {
-            throw failed(server, "it did not answer within " + Limits.CREDENTIAL_HELPER.toSeconds() + " s");
+            throw failed(server, "no response within " + Limits.CREDENTIAL_HELPER.toSeconds() + " s");
         } catch (ExecutionException | IOException failure) {
-            throw failed(server, "it cannot be run");
+            throw failed(server, "cannot run the helper");
         }
     }
 
-    /** The user's PATH, not that of this process. */
+    /** Finds the helper in the user's PATH, which may differ from this process's PATH. */
     private String path() throws CommandException {
         for (var folder : environment.getOrDefault("PATH", "/usr/bin:/bin").split(File.pathSeparator, -1)) {
             var file = Path.of(folder.isEmpty() ? "." : folder, program);
@@ -65,16 +65,15 @@ final class CredentialProgram {
                 return file.toString();
             }
         }
-        throw CommandException.error("docker's config.json wants logins from " + program
-                + ", and no such program is in the PATH: install it, or remove it there and run docker login again");
+        throw CommandException.error("Docker's config.json uses the credential helper " + program + ", which is not in the PATH: install it, or remove it from config.json and run docker login again");
     }
 
-    /** Returns when the program has ended. */
+    /** Sends the server name and returns the response once the helper has exited. */
     private static String exchange(Process process, String server) throws IOException, InterruptedException {
         try (var input = process.getOutputStream()) {
             input.write((server + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException deaf) {
-            // It ended without reading; what it said tells why.
+            // The helper exited without reading its input; its output has the reason.
         }
         var answer = process.getInputStream().readNBytes(Limits.CREDENTIAL_BYTES);
         process.waitFor();
@@ -86,11 +85,11 @@ final class CredentialProgram {
             if (answer.contains(UNKNOWN)) {
                 return Optional.empty();
             }
-            var said = answer.lines().findFirst().orElse("it ended with " + code);
+            var said = answer.lines().findFirst().orElse("exited with code " + code);
             throw failed(server, said);
         }
         var json = DockerConfig.json(answer.getBytes(StandardCharsets.UTF_8))
-                .orElseThrow(() -> failed(server, "its answer is no JSON object"));
+                .orElseThrow(() -> failed(server, "the response is not a JSON object"));
         var user = DockerConfig.text(json, "Username").orElse("");
         var secret = DockerConfig.text(json, "Secret").orElse("");
         var login =
@@ -99,6 +98,6 @@ final class CredentialProgram {
     }
 
     private CommandException failed(String server, String why) {
-        return CommandException.error(program + " does not tell the login for " + server + ": " + why);
+        return CommandException.error("cannot get the credentials for " + server + " from " + program + ": " + why);
     }
 }

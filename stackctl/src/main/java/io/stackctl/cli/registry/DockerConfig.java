@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What docker's own tool is told of logins to registries: by the user's file, and by a variable that comes before it. */
+/**
+ * Reads the Docker CLI's registry credential settings from the user's config.json, or from an environment variable that
+ * takes precedence.
+ */
 final class DockerConfig {
-    /** The same JSON as in the file; pipelines have it. */
+    /** Holds the same JSON as config.json. CI pipelines commonly set it. */
     static final String VARIABLE = "DOCKER_AUTH_CONFIG";
 
-    /** Names that people write for docker's own registry, which docker calls by the first. */
+    /** Hostnames of Docker Hub. Docker normalizes all of them to the first. */
     private static final List<String> HUB_HOSTS = List.of("index.docker.io", "docker.io", "registry-1.docker.io");
 
     private final Optional<Yaml.Mapping> root;
@@ -29,7 +32,10 @@ final class DockerConfig {
         this.root = root;
     }
 
-    /** That of {@code DOCKER_CONFIG}, else of the home folder; nothing is known where there is none. */
+    /**
+     * Reads config.json from {@code DOCKER_CONFIG} or the home directory. The result is empty if the file does not
+     * exist.
+     */
     static DockerConfig of(Map<String, String> environment) throws CommandException {
         String home = environment.getOrDefault("HOME", System.getProperty("user.home", "/root"));
         String folder = environment.getOrDefault("DOCKER_CONFIG", home + "/.docker");
@@ -44,26 +50,26 @@ final class DockerConfig {
             throw CommandException.error("cannot read " + path + ": " + FileErrors.reason(failure));
         }
         return new DockerConfig(Optional.of(json(bytes)
-                .orElseThrow(() -> CommandException.error("cannot read " + path + ": it is no JSON object"))));
+                .orElseThrow(() -> CommandException.error("cannot read " + path + ": not a JSON object"))));
     }
 
-    /** What the variable says; nothing when it is not set. */
+    /** Reads the environment variable. The result is empty if it is not set. */
     static DockerConfig ofVariable(CommandContext context) {
         String json = context.environment().getOrDefault(VARIABLE, "").strip();
         var root = json.isEmpty() ? Optional.<Yaml.Mapping>empty() : json(json.getBytes(StandardCharsets.UTF_8));
         if (root.isEmpty() && !json.isEmpty()) {
-            context.tell("WARNING: " + VARIABLE + " is not used: it is no JSON object, as docker's config.json is one");
+            context.tell("WARNING: ignoring " + VARIABLE + ": it must be a JSON object in the format of Docker's config.json");
         }
         return new DockerConfig(root);
     }
 
-    /** JSON is YAML. What is wrong with it is not told: it may hold passwords. */
+    /** Parses JSON as YAML. Parse errors are not reported, because they could quote passwords. */
     static Optional<Yaml.Mapping> json(byte[] bytes) {
         var document = YamlReader.read(0, "json", bytes);
         return document.problems().isEmpty() ? document.root().flatMap(DockerConfig::mapping) : Optional.empty();
     }
 
-    /** The program that keeps the login for a registry: {@code docker-credential-} and this name. */
+    /** Returns the name of the registry's credential helper, without the {@code docker-credential-} prefix. */
     Optional<String> helper(String server) {
         return root.flatMap(file -> mapping(file, "credHelpers"))
                 .flatMap(helpers -> text(helpers, server))
@@ -71,7 +77,7 @@ final class DockerConfig {
                 .filter(name -> !name.isEmpty());
     }
 
-    /** The login that the file itself holds, under the registry's name or an address of it. */
+    /** Returns the credentials stored in the file itself, under the registry's name or one of its URLs. */
     Optional<RegistryLogin> login(String server) {
         return root.flatMap(file -> mapping(file, "auths"))
                 .flatMap(auths -> mapping(auths, server).or(() -> byHost(auths, server)))
@@ -93,7 +99,7 @@ final class DockerConfig {
         return HUB_HOSTS.contains(name) ? HUB_HOSTS.getFirst() : name;
     }
 
-    /** Docker keeps {@code user:password} in base64. */
+    /** Docker stores {@code user:password} in base64. */
     private static RegistryLogin login(Yaml.Mapping entry) {
         String pair = text(entry, "auth").flatMap(DockerConfig::decoded).orElse("");
         int colon = pair.indexOf(':');

@@ -9,14 +9,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The logins that the user has for the registries of a stack's images, from where docker's own tool keeps them. */
+/** Looks up the user's credentials for the registries of a stack's images, in the same places as the Docker CLI. */
 public final class RegistryCredentials {
-    /** How docker names its own registry. */
+    /** Docker's name for Docker Hub. */
     private static final String HUB = "https://index.docker.io/v1/";
 
     private RegistryCredentials() {}
 
-    /** By registry host, each as engines take it; hosts without a login are left out. */
+    /** Returns the credentials by registry host, encoded for Docker Engine. Hosts without credentials are omitted. */
     public static SortedMap<String, String> of(CommandContext context, List<String> images)
             throws CommandException, InterruptedException {
         var hosts = new TreeSet<String>();
@@ -31,8 +31,7 @@ public final class RegistryCredentials {
                     .ifPresent(found -> logins.put(host, found.encoded(server)));
         }
         if (logins.isEmpty() && !hosts.isEmpty()) {
-            context.tell("--with-registry-auth: no login is known for " + String.join(", ", hosts)
-                    + "; docker login makes one");
+            context.tell("--with-registry-auth: no credentials found for " + String.join(", ", hosts) + "; run docker login first");
         }
         return logins;
     }

@@ -7,16 +7,19 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 
 /**
- * What a registry takes: a name and a password, or a token in the place of the password.
+ * Registry credentials: a username with a password or a token.
  *
- * @param identityToken empty when there is a password; likewise the others
+ * @param identityToken empty if there is a password; the other unused fields are empty too
  */
 record RegistryLogin(String user, String password, String identityToken, String registryToken) {
     boolean isEmpty() {
         return password.isEmpty() && identityToken.isEmpty() && registryToken.isEmpty();
     }
 
-    /** As engines take it: JSON in base64 for URLs. {@code server}: as docker names the registry. */
+    /**
+     * Encodes the credentials for Docker Engine, as JSON in base64url. {@code server} is Docker's name for the
+     * registry.
+     */
     String encoded(String server) {
         var fields = new LinkedHashMap<String, Value>();
         put(fields, "username", user);

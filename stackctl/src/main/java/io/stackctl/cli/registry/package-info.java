@@ -1,4 +1,4 @@
-/** Logins of the user at image registries. */
+/** Reads the user's registry credentials. */
 @NullMarked
 package io.stackctl.cli.registry;
 

@@ -28,25 +28,25 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl top}. */
 @Command(
-        description = "Show what tasks use of processor and memory",
+        description = "Display the CPU and memory usage of tasks",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl top",
             "  stackctl top --by service shop",
             "  stackctl top --no-stream -o json",
             "",
-            "One processor is 100%%. On a terminal it goes on until Ctrl-C."
+            "100%% is one CPU. On a terminal, the display refreshes until you press Ctrl-C."
         })
 public final class TopCommand implements Callable<Integer> {
     private static final Duration EVERY = Duration.ofSeconds(2);
     private static final Duration LOOK = Duration.ofMillis(100);
 
-    /** A node that is slow to answer holds nobody up for longer. */
+    /** The longest wait for a slow node's first samples. */
     private static final Duration FIRST = Duration.ofSeconds(15);
 
     private static final String HOME = "\u001b[H\u001b[J";
 
-    /** What a line stands for. */
+    /** The grouping of rows. */
     public enum By {
         TASK,
         SERVICE,
@@ -55,17 +55,17 @@ public final class TopCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Parameters(arity = "0..*", paramLabel = "STACK|SERVICE", description = "Only these (default: all)")
+    @Parameters(arity = "0..*", paramLabel = "STACK|SERVICE", description = "Show only these stacks or services (default: all)")
     private List<String> names = List.of();
 
     @Option(
             names = "--by",
             paramLabel = "task|service|node",
-            description = "What a line stands for (default: ${DEFAULT-VALUE})",
+            description = "Show one row per task, service or node (default: ${DEFAULT-VALUE})",
             defaultValue = "task")
     private By by = By.TASK;
 
-    @Option(names = "--no-stream", description = "Show it once")
+    @Option(names = "--no-stream", description = "Print one result and exit")
     private boolean once;
 
     @Mixin

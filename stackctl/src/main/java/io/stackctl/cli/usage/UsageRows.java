@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Rows of {@code stackctl top}: the busiest first. */
+/** Rows of {@code stackctl top}, sorted by CPU usage, highest first. */
 final class UsageRows {
     static final Layout LAYOUT = Layout.of(
             "{{.Name}}\t{{.Node}}\t{{.CPUPerc}}\t{{.MemUsage}}\t{{.Tasks}}",

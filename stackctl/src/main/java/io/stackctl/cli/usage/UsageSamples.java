@@ -14,15 +14,15 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** Listens to what nodes say of their tasks, each on a thread of its own. */
+/** Collects task usage samples from nodes, with one thread per node. */
 final class UsageSamples implements AutoCloseable {
     private final ClusterClient client;
     private final ConcurrentMap<NodeId, Node> nodes = new ConcurrentHashMap<>();
     private final ConcurrentMap<TaskId, Usage> tasks = new ConcurrentHashMap<>();
 
     /**
-     * @param processor processors that it kept busy since the sample before
-     * @param memory bytes
+     * @param processor the average number of CPUs used since the previous sample
+     * @param memory the memory usage in bytes
      */
     record Usage(double processor, long memory, long limit) {}
 
@@ -37,7 +37,7 @@ final class UsageSamples implements AutoCloseable {
         this.client = client;
     }
 
-    /** Begins to listen to those that it does not listen to. */
+    /** Starts collecting from the nodes that are not being followed yet. */
     void follow(Set<NodeId> wanted) {
         for (var id : wanted) {
             if (!nodes.containsKey(id)) {
@@ -52,7 +52,7 @@ final class UsageSamples implements AutoCloseable {
         return Optional.ofNullable(tasks.get(task));
     }
 
-    /** Whether each node has said enough, or why it says nothing. */
+    /** Returns whether every node has either sent two samples or failed. */
     boolean complete() {
         return nodes.values().stream().allMatch(node -> {
             synchronized (node) {
@@ -61,7 +61,7 @@ final class UsageSamples implements AutoCloseable {
         });
     }
 
-    /** Nodes that say nothing, with the reason. */
+    /** Returns the nodes that send no samples, with the reason. */
     Map<NodeId, String> silent() {
         var silent = new TreeMap<NodeId, String>();
         nodes.forEach((id, node) -> {
@@ -90,7 +90,7 @@ final class UsageSamples implements AutoCloseable {
                 node.trouble = Optional.of(String.valueOf(failure.getMessage()));
             }
         } catch (InterruptedException _) {
-            // Nobody looks any more.
+            // The command is exiting.
         }
     }
 

@@ -1,4 +1,4 @@
-/** What tasks use of their machines. */
+/** The CPU and memory usage of tasks, for {@code stackctl top}. */
 @NullMarked
 package io.stackctl.cli.usage;
 

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What a command waits for, and the words for it. */
+/** The stack or service that a command waits for, and the messages about it. */
 public sealed interface Awaited permits AwaitedStack, AwaitedService {
     StackFeed watch(ClusterClient client);
 
@@ -18,26 +18,26 @@ public sealed interface Awaited permits AwaitedStack, AwaitedService {
 
     List<ProgressEvent> events(Optional<StackStatus> before, StackStatus after, Expectation expected);
 
-    /** Such as {@code demo}. */
+    /** The name, such as {@code demo}. */
     String name();
 
-    /** Such as {@code deploy of demo}. */
+    /** The operation, such as {@code deploy of demo}. */
     String doing();
 
-    /** {@code took}: since the wait began. */
+    /** The success message; {@code took} is the time since the wait began. */
     String converged(Duration took);
 
-    /** {@code by}: the newer revision, or version. */
+    /** The message for a change that was superseded by revision or version {@code by}. */
     String superseded(long by);
 
     String removed();
 
-    /** The command that shows how it goes on. */
+    /** The command that shows further progress. */
     String follow();
 
-    /** How to take back what failed; empty if there is nothing to go back to. */
+    /** A hint on how to roll back the failed change; empty if there is nothing to roll back to. */
     String back();
 
-    /** How to wait for the same once more; empty if there is no way. */
+    /** A hint on how to resume waiting; empty if that is not possible. */
     String again();
 }

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One service by itself.
+ * A single service that a command waits for.
  *
- * @param verb what is done to it, such as {@code update}
+ * @param verb the operation, such as {@code update}
  */
 public record AwaitedService(String id, String name, String verb) implements Awaited {
     public static final String UPDATE = "update";
@@ -52,7 +52,7 @@ public record AwaitedService(String id, String name, String verb) implements Awa
 
     @Override
     public String removed() {
-        return "service " + name + " was removed meanwhile";
+        return "service " + name + " was removed in the meantime";
     }
 
     @Override
@@ -60,10 +60,10 @@ public record AwaitedService(String id, String name, String verb) implements Awa
         return "stackctl service ps " + name;
     }
 
-    /** A new service has no spec before, and one that was going back has none any more. */
+    /** A new service has no previous spec, and neither has a service that was being rolled back. */
     @Override
     public String back() {
-        return UPDATE.equals(verb) || SCALING.equals(verb) ? "; go back with: stackctl service rollback " + name : "";
+        return UPDATE.equals(verb) || SCALING.equals(verb) ? "; roll back with: stackctl service rollback " + name : "";
     }
 
     @Override

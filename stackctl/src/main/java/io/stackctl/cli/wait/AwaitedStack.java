@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A whole stack.
+ * A stack that a command waits for.
  *
- * @param verb what is done to it, such as {@code deploy}
+ * @param verb the operation, such as {@code deploy}
  */
 public record AwaitedStack(String name, String verb) implements Awaited {
     private static final String DEPLOY = "deploy";
@@ -56,7 +56,7 @@ public record AwaitedStack(String name, String verb) implements Awaited {
 
     @Override
     public String removed() {
-        return "stack " + name + " was removed " + (verb.equals(DEPLOY) ? "while it was being deployed" : "meanwhile");
+        return "stack " + name + " was removed " + (verb.equals(DEPLOY) ? "while it was being deployed" : "in the meantime");
     }
 
     @Override

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Follows a deploy, or a change of one service, to its end: shows each state as it comes, and lets {@link Verdict} say when it is over. */
+/**
+ * Waits for a deploy or a change to one service. Prints each status as it arrives until {@link Verdict} reports an
+ * outcome.
+ */
 public final class DeployWait {
     private final CommandContext context;
     private final ClusterClient client;
@@ -50,7 +53,7 @@ public final class DeployWait {
         this.logs = new FailureLogs(client);
     }
 
-    /** What the command ends with; every way but success has told why. */
+    /** Returns the command's exit code. For any outcome but success, the reason has already been printed. */
     public ExitCode run() throws ClusterException, InterruptedException {
         try (var _ = new Interruption(this::interrupted);
                 var feed = awaited.watch(client)) {
@@ -80,7 +83,10 @@ public final class DeployWait {
         }
     }
 
-    /** Time that is over before the cluster has said anything still ends with what is missing. */
+    /**
+     * If the timeout expires before the first status arrives, waits for that status so that the error can list what is
+     * missing.
+     */
     private Optional<ExitCode> firstState(StackFeed feed) throws ClusterException, InterruptedException {
         var status = last.isPresent() ? Optional.<StackStatus>empty() : feed.next(Limits.FIRST_STATE);
         return status.isPresent() ? take(status.get()) : Optional.empty();
@@ -130,20 +136,19 @@ public final class DeployWait {
         return ExitCode.SUCCESS;
     }
 
-    /** Their clients may not meet what was deployed. */
+    /** Warns about out-of-sync nodes, whose clients may not reach the deployed version. */
     private void nameNodesBehind() {
         last.ifPresent(status -> NodesBehind.warnings(status.nodes()).forEach(context::tell));
     }
 
     private ExitCode canary(String how) {
         printer.end();
-        context.tell("canary of " + awaited.name() + " serves: " + how + ". Go on with: stackctl promote "
-                + awaited.name() + ", or back with: stackctl abort " + awaited.name());
+        context.tell("canary of " + awaited.name() + " is serving: " + how + ". Continue with: stackctl promote " + awaited.name() + ", or roll back with: stackctl abort " + awaited.name());
         printer.over(Optional.empty());
         return ExitCode.SUCCESS;
     }
 
-    /** Progress is for people who watch; {@code --progress quiet} does without. */
+    /** Prints a progress remark, which {@code --progress quiet} suppresses. */
     private void say(String text) {
         printer.remark(text, context.clock().instant());
     }
@@ -162,7 +167,7 @@ public final class DeployWait {
         nameNodesBehind();
         String why = "timeout after " + Durations.brief(limit.orElse(Duration.ZERO)) + ": " + awaited.name()
                 + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
-        context.tell(why + "; the rollout goes on in the cluster. Follow it with: " + awaited.follow());
+        context.tell(why + "; the rollout continues in the cluster. Follow it with: " + awaited.follow());
         over(why);
         return ExitCode.TIMEOUT;
     }
@@ -170,9 +175,8 @@ public final class DeployWait {
     private void interrupted() {
         context.terminal()
                 .err()
-                .println("\ninterrupted: the rollout of " + awaited.name() + " goes on in the cluster. Follow it with: "
-                        + awaited.follow() + awaited.again());
-        over("interrupted: the rollout goes on in the cluster");
+                .println("\ninterrupted: the rollout of " + awaited.name() + " continues in the cluster. Follow it with: " + awaited.follow() + awaited.again());
+        over("interrupted: the rollout continues in the cluster");
     }
 
     private void over(String why) {

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Fetches the last lines of tasks that failed. */
+/** Fetches the last log lines of failed tasks. */
 final class FailureLogs {
     private final ClusterClient client;
 
@@ -21,7 +21,7 @@ final class FailureLogs {
         this.client = client;
     }
 
-    /** The lines to show below the failure: what the health check said, and the end of the log, if there is any. */
+    /** Returns the lines to print below the failure: the health check output and the tail of the log, if any. */
     List<String> of(ProgressEvent failure) throws InterruptedException {
         var lines = new ArrayList<String>();
         failure.failed().stream()
@@ -40,7 +40,7 @@ final class FailureLogs {
         try {
             read(failure.failed().get(), lines);
         } catch (ClusterException gone) {
-            lines.add("(its log cannot be read: " + gone.getMessage() + ")");
+            lines.add("(cannot read the task's log: " + gone.getMessage() + ")");
         }
         return lines;
     }

@@ -14,23 +14,23 @@ import java.util.SortedMap;
 import java.util.TimeZone;
 import picocli.CommandLine.Option;
 
-/** How a command waits for the cluster to follow. */
+/** Options that control how a command waits for the cluster to converge. */
 public final class WaitOptions {
     @Option(
             names = {"-d", "--detach"},
-            description = "Do not wait; the default is to wait")
+            description = "Exit immediately instead of waiting for the cluster to converge")
     public boolean detach;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to wait, such as 90s or 10m; 0 is without end (default: 10m)")
+            description = "Maximum time to wait, such as 90s or 10m; 0 waits indefinitely (default: 10m)")
     public Duration timeout = Limits.WAIT;
 
     @Option(
             names = "--progress",
-            paramLabel = "LOOK",
-            description = "How to show the wait: auto, tty, plain, json or quiet (default: auto)")
+            paramLabel = "TYPE",
+            description = "Type of progress output: auto, tty, plain, json or quiet (default: auto)")
     ProgressChoice progress = ProgressChoice.AUTO;
 
     @Option(
@@ -38,7 +38,7 @@ public final class WaitOptions {
             description = "Suppress progress output")
     boolean quiet;
 
-    /** Empty: wait without end. */
+    /** Returns the timeout, or empty to wait indefinitely. */
     public Optional<Duration> limit() {
         return timeout.isZero() ? Optional.empty() : Optional.of(timeout);
     }
@@ -47,7 +47,7 @@ public final class WaitOptions {
         return printer(context, subject, Collections.emptySortedMap());
     }
 
-    /** {@code places}: where services stand in the user's files, by short name. */
+    /** {@code places} holds the services' locations in the compose files, by short name. */
     public ProgressPrinter printer(CommandContext context, String subject, SortedMap<String, Place> places) {
         var terminal = context.terminal();
         boolean live = terminal.errIsTerminal()

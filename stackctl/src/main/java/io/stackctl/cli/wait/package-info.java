@@ -1,4 +1,4 @@
-/** Waiting until the cluster is as it was asked to be, and saying what it still waits for. */
+/** Waits until the cluster has converged on a requested change, and reports what is still outstanding. */
 @NullMarked
 package io.stackctl.cli.wait;
 

@@ -56,7 +56,7 @@ function draw() {
   drawStacks();
   show(byId('services'), cluster.services.filter(service => chosen(service, service.name, service.image)), makeService, fillService);
 
-  const waiting = { id: '', name: 'Not placed yet', role: '', state: '', availability: '', message: '' };
+  const waiting = { id: '', name: 'Not scheduled yet', role: '', state: '', availability: '', message: '' };
   const columns = [...cluster.nodes].sort((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }));
   if (tasks.some(task => !nodes.has(task.node))) columns.unshift(waiting);
   show(byId('nodes'), columns, makeNode, fillNode);
@@ -172,7 +172,7 @@ function drawDetails() {
   if (open.task && !task) facts.push(['State', 'this task has ended']);
   if (task) {
     const node = cluster.nodes.find(each => each.id === task.node);
-    facts.push(['State', task.state], ['Why', task.why], ['Since', new Date(task.since).toLocaleString()], ['Node', node?.name ?? '']);
+    facts.push(['State', task.state], ['Reason', task.why], ['Since', new Date(task.since).toLocaleString()], ['Node', node?.name ?? '']);
   }
   if (service) {
     facts.push(['Service', service.name], ['Tasks', service.replicas], ['Image', service.image], ['Ports', service.ports],
@@ -231,22 +231,22 @@ async function order(text, yes, what) {
     const result = reply.ok ? await reply.json() : { code: 1, text: await reply.text() };
     answer(result.code === 0 ? `${yes}: accepted` : result.text.trim(), result.code !== 0);
   } catch {
-    answer('stackctl dashboard does not answer any more.', true);
+    answer('stackctl dashboard is not responding. Is it still running?', true);
   }
 }
 
 byId('scale').addEventListener('click', () => {
   const { service } = open;
   const number = byId('replicas').value;
-  order(`Scale ${service} to ${number} tasks?`, 'Scale', { what: 'scale', name: service, number });
+  order(`Scale ${service} to ${number} replicas?`, 'Scale', { what: 'scale', name: service, number });
 });
 byId('restart').addEventListener('click', () => {
   const { service } = open;
-  order(`Replace all tasks of ${service}, as its update settings say?`, 'Restart', { what: 'restart', name: service });
+  order(`Restart ${service}? All of its tasks are replaced according to its update settings.`, 'Restart', { what: 'restart', name: service });
 });
 byId('rollback').addEventListener('click', () => {
   const { service } = open;
-  order(`Take ${service} back to what it was before its last change?`, 'Roll back', { what: 'rollback', name: service });
+  order(`Roll back ${service} to its previous version?`, 'Roll back', { what: 'rollback', name: service });
 });
 
 byId('history').addEventListener('click', async () => {
@@ -262,9 +262,9 @@ byId('history').addEventListener('click', async () => {
     const words = [`${revision.Revision}`, revision.Result, revision.When, revision.Author, revision.Message];
     item.append(element('strong', '', words.filter(Boolean).join(' · ')), element('pre', '', revision.Changes.join('\n')));
     if (place > 0) {
-      const back = element('button', '', `Go back to ${revision.Revision}`);
-      back.addEventListener('click', () => order(`Take the whole stack ${stack} back to revision ${revision.Revision}?`,
-        'Go back', { what: 'restore', name: stack, number: revision.Revision }));
+      const back = element('button', '', `Roll back to ${revision.Revision}`);
+      back.addEventListener('click', () => order(`Roll back the whole stack ${stack} to revision ${revision.Revision}?`,
+        'Roll back', { what: 'restore', name: stack, number: revision.Revision }));
       item.append(back);
     }
     return item;
@@ -308,6 +308,6 @@ news.onmessage = event => {
 };
 news.onerror = () => {
   healthy = false;
-  tell('stackctl dashboard does not answer. Is it still running?', true);
+  tell('stackctl dashboard is not responding. Is it still running?', true);
 };
 for (const id of ['stack', 'find']) byId(id).addEventListener('input', draw);

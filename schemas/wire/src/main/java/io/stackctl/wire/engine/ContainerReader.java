@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads what a task of a service runs. */
+/** Reads the container spec of a service. */
 final class ContainerReader {
     private final ContainerSpec before;
     private final KnownNames known;
@@ -25,7 +25,7 @@ final class ContainerReader {
         this.known = known;
     }
 
-    /** {@code task}: the template, which holds the log driver beside the container. */
+    /** {@code task} is the task template, which holds both the container spec and the log driver. */
     ContainerSpec read(Part task) throws SpecException {
         var container = task.part("ContainerSpec");
         if (container.text("Image").isEmpty()) {
@@ -90,14 +90,13 @@ final class ContainerReader {
                 retries == 0 ? Optional.empty() : Optional.of(retries));
     }
 
-    /** {@code kind}: begins the names of the fields. */
+    /** {@code kind} is the prefix of the field names: Secret or Config. */
     private static List<FileReference> files(
             List<Part> files, String kind, Function<String, Optional<ContentVersion>> version) throws SpecException {
         var read = new ArrayList<FileReference>();
         for (var file : files) {
             if (!file.has("File")) {
-                throw new SpecException("a " + kind.toLowerCase(Locale.ROOT)
-                        + " without a File has no use here: the engines of the cluster run no Windows containers");
+                throw new SpecException("a " + kind.toLowerCase(Locale.ROOT) + " without a File is not supported: the cluster does not run Windows containers");
             }
             var target = file.part("File");
             read.add(new FileReference(

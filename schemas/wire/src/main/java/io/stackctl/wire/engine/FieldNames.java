@@ -3,11 +3,13 @@ package io.stackctl.wire.engine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Docker reads names of fields whatever their case is, and some clients begin them with a small letter. */
+/**
+ * Normalizes field names. Docker matches them case-insensitively, and some clients start them with a lower-case letter.
+ */
 final class FieldNames {
     private FieldNames() {}
 
-    /** The object with each name as it is documented; what is in its fields stays as it is. */
+    /** Returns the object with capitalized field names. Nested values are unchanged. */
     static JsonNode capitalized(JsonNode object) {
         if (object.properties().stream().noneMatch(field -> isSmall(field.getKey()))) {
             return object;

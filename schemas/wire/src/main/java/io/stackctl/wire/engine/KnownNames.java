@@ -3,9 +3,9 @@ package io.stackctl.wire.engine;
 import io.stackctl.spec.ContentVersion;
 import java.util.Optional;
 
-/** What ids in a request stand for. */
+/** Resolves the IDs in a request. */
 public interface KnownNames {
-    /** The network's name; what was given when it is no id. */
+    /** Returns the network's name, or the argument itself if it is not an ID. */
     String network(String nameOrId);
 
     Optional<ContentVersion> secret(String id);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what appears at paths inside the container. */
+/** Reads the mounts of a container. */
 final class MountReader {
     private MountReader() {}
 
@@ -43,7 +43,7 @@ final class MountReader {
             }
             case "npipe" -> new MountSpec.NamedPipe(mount.text("Source"), target, readOnly);
             default ->
-                throw new SpecException("invalid MountType: \"" + type + "\": there are bind, volume, tmpfs and npipe");
+                throw new SpecException("invalid MountType: \"" + type + "\": must be bind, volume, tmpfs or npipe");
         };
     }
 

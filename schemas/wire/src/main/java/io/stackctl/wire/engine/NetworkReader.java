@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the spec of a network. What the cluster's networks cannot do is refused, and not left out. */
+/** Reads a network spec. Unsupported settings are rejected instead of ignored. */
 public final class NetworkReader {
     private NetworkReader() {}
 
     public static NetworkSpec read(Part body) throws SpecException {
         if (body.flag("ConfigOnly") || !body.part("ConfigFrom").text("Network").isEmpty()) {
-            throw new SpecException("a network of the cluster cannot be made from the configuration of another");
+            throw new SpecException("ConfigOnly and ConfigFrom are not supported for cluster networks");
         }
         var options = body.pairs("Options");
-        // Numbers are the cluster's to give, and clients send back what they read.
+        // The cluster assigns VXLAN IDs, but clients send back the options that they read.
         options.remove("com.docker.network.driver.overlay.vxlanid_list");
         return new NetworkSpec(
                 body.text("Name"),
@@ -32,7 +32,7 @@ public final class NetworkReader {
 
     private static List<NetworkSpec.Pool> pools(Part addresses) throws SpecException {
         if (!List.of("", "default").contains(addresses.text("Driver"))) {
-            throw new SpecException("invalid IPAM driver " + addresses.text("Driver") + ": there is default");
+            throw new SpecException("invalid IPAM driver " + addresses.text("Driver") + ": only default is supported");
         }
         var pools = new ArrayList<NetworkSpec.Pool>();
         for (var pool : addresses.parts("Config")) {
@@ -41,8 +41,7 @@ public final class NetworkReader {
             }
         }
         if (pools.size() > 1) {
-            throw new SpecException("a network has one subnet here: leave out "
-                    + pools.getLast().subnet());
+            throw new SpecException("a network can have only one subnet: remove " + pools.getLast().subnet());
         }
         return pools;
     }
@@ -51,7 +50,7 @@ public final class NetworkReader {
         return pool.text("Subnet").contains(":");
     }
 
-    /** A gateway or range beside the subnet is read past: clients send back what they were told. */
+    /** Ignores the gateway and range of an IPv6 subnet, because clients send back what they read. */
     private static Optional<NetworkSpec.Ipv6Pool> ipv6(Part body) throws SpecException {
         var subnets = new ArrayList<Ipv6Subnet>();
         for (var pool : body.part("IPAM").parts("Config")) {
@@ -59,17 +58,17 @@ public final class NetworkReader {
                 var text = pool.text("Subnet");
                 subnets.add(Ipv6Subnet.parse(text)
                         .orElseThrow(
-                                () -> new SpecException("invalid subnet " + text + ": write it as fd00:1:2:3::/64")));
+                                () -> new SpecException("invalid subnet " + text + ": use CIDR notation, such as fd00:1:2:3::/64")));
             }
         }
         if (!body.flag("EnableIPv6")) {
             if (!subnets.isEmpty()) {
-                throw new SpecException("subnet " + subnets.getFirst() + " needs EnableIPv6");
+                throw new SpecException("subnet " + subnets.getFirst() + " requires EnableIPv6");
             }
             return Optional.empty();
         }
         if (subnets.size() > 1) {
-            throw new SpecException("a network has one IPv6 subnet here: leave out " + subnets.getLast());
+            throw new SpecException("a network can have only one IPv6 subnet: remove " + subnets.getLast());
         }
         return Optional.of(new NetworkSpec.Ipv6Pool(subnets.stream().findFirst()));
     }
@@ -78,7 +77,7 @@ public final class NetworkReader {
         var gateway = pool.given("Gateway");
         var address = gateway.flatMap(Ipv4Address::parse);
         if (gateway.isPresent() && address.isEmpty()) {
-            throw new SpecException("invalid gateway " + gateway.get() + ": write an IPv4 address of the subnet");
+            throw new SpecException("invalid gateway " + gateway.get() + ": must be an IPv4 address in the subnet");
         }
         var range = pool.given("IPRange");
         return new NetworkSpec.Pool(
@@ -89,6 +88,6 @@ public final class NetworkReader {
 
     private static Subnet subnet(String text) throws SpecException {
         return Subnet.parse(text)
-                .orElseThrow(() -> new SpecException("invalid subnet " + text + ": write it as 10.70.0.0/24"));
+                .orElseThrow(() -> new SpecException("invalid subnet " + text + ": use CIDR notation, such as 10.70.0.0/24"));
     }
 }

@@ -9,18 +9,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** An object of a request. What is absent and what is null are the same; a value of another type is refused with its place. */
+/**
+ * A JSON object in a request. Absent and null fields are equivalent; a value of the wrong type is rejected with its
+ * path.
+ */
 public final class Part {
     private final String place;
     private final JsonNode json;
 
-    /** {@code place}: such as {@code ServiceSpec}. */
+    /** {@code place} is the object's path for error messages, such as {@code ServiceSpec}. */
     public Part(String place, JsonNode json) {
         this.place = place;
         this.json = FieldNames.capitalized(json);
     }
 
-    /** Whether there is something under the name, be it an empty object. */
+    /** Returns whether the field is present and not null. An empty object counts as present. */
     public boolean has(String name) {
         return !json.path(name).isMissingNode() && !json.path(name).isNull();
     }
@@ -29,7 +32,7 @@ public final class Part {
         return json.isEmpty();
     }
 
-    /** Whether any of its values is more than nothing: some clients send each field there is. */
+    /** Returns whether any field has a non-empty value. Some clients send every field, set or not. */
     public boolean says() {
         for (var field : json.properties()) {
             var value = field.getValue();
@@ -59,7 +62,7 @@ public final class Part {
         return has(name) ? json.path(name).stringValue() : "";
     }
 
-    /** Empty for an empty text as well. */
+    /** Returns empty if the field is absent or an empty string. */
     public Optional<String> given(String name) throws SpecException {
         return Optional.of(text(name)).filter(text -> !text.isEmpty());
     }
@@ -71,7 +74,7 @@ public final class Part {
         return has(name) && json.path(name).booleanValue();
     }
 
-    /** 0 when it is not there. */
+    /** Returns 0 if the field is absent. */
     public long number(String name) throws SpecException {
         var value = json.path(name);
         if (has(name) && !(value.canConvertToExactIntegral() && value.canConvertToLong())) {
@@ -80,7 +83,7 @@ public final class Part {
         return has(name) ? value.longValue() : 0;
     }
 
-    /** Of what is counted. */
+    /** Reads a non-negative integer. */
     public int count(String name) throws SpecException {
         long number = number(name);
         if (number < 0 || number > Integer.MAX_VALUE) {
@@ -93,13 +96,13 @@ public final class Part {
         if (has(name) && !json.path(name).isNumber()) {
             throw wrong(name, "float32");
         }
-        // Clients have single precision: 0.2 is meant, and not what a double makes of it.
+        // Clients use single precision, so 0.2 must be read as 0.2, not as its widened double value.
         return has(name)
                 ? Double.parseDouble(Float.toString((float) json.path(name).doubleValue()))
                 : 0;
     }
 
-    /** Nanoseconds; empty when it is not there. */
+    /** Reads a duration in nanoseconds, or returns empty if the field is absent. */
     public Optional<Duration> time(String name) throws SpecException {
         long nanos = number(name);
         if (nanos < 0) {
@@ -136,7 +139,7 @@ public final class Part {
         return pairs;
     }
 
-    /** An empty one when it is not there. */
+    /** Returns an empty object if the field is absent. */
     public Part part(String name) throws SpecException {
         if (has(name) && !json.path(name).isObject()) {
             throw wrong(name, "object");

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads what the kernel allows a container. */
+/** Reads a container's capabilities, ulimits and security options. */
 final class PrivilegeReader {
     private static final String NO_NEW = "no-new-privileges:true";
 
     private PrivilegeReader() {}
 
-    /** {@code before}: has the options that only we know. */
+    /** {@code before} supplies the options that the Docker Engine API cannot express. */
     static Privileges read(Part container, Privileges before) throws SpecException {
         var ulimits = new ArrayList<Privileges.Ulimit>();
         for (var limit : container.parts("Ulimits")) {

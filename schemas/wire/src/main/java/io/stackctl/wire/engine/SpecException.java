@@ -1,6 +1,6 @@
 package io.stackctl.wire.engine;
 
-/** What a client sent is no spec, or none that the cluster can keep; in Docker's words where it has them. */
+/** Thrown when a client sends an invalid or unsupported spec. The message is Docker's where Docker has one. */
 public final class SpecException extends Exception {
     private static final long serialVersionUID = 1;
 

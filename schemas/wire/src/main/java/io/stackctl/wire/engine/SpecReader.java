@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reads a service's spec. A request holds all that Docker knows of a service: what is not in it is a default again. What only we know
- * stays as it was.
+ * Reads a service spec. A request contains every field that Docker knows, so an omitted field is reset to its default.
+ * Fields that only stackctl knows keep their values.
  */
 public final class SpecReader {
-    /** As those of a compose file are kept: a service does not change by being deployed in another way. */
+    /** The order that compose files produce, so that deploying a service another way does not change it. */
     private static final Comparator<PortSpec> ORDER = Comparator.comparingInt(
                     (PortSpec port) -> port.published().orElse(0))
             .thenComparingInt(PortSpec::target)
@@ -35,7 +35,7 @@ public final class SpecReader {
     private final ServiceSpec before;
     private final KnownNames known;
 
-    /** {@code before}: the spec that is replaced; of a new service one with nothing but defaults. */
+    /** {@code before} is the spec being replaced, or a spec of defaults for a new service. */
     public SpecReader(ServiceSpec before, KnownNames known) {
         this.before = before;
         this.known = known;
@@ -168,7 +168,7 @@ public final class SpecReader {
         for (var platform : placement.parts("Platforms")) {
             platforms.add(new Platform(platform.text("OS"), platform.text("Architecture")));
         }
-        // Where nobody asked for any, clients are told those of the image, and send them back.
+        // If no platforms were requested, clients are shown the image's platforms and send those back.
         boolean ofImage = platforms.equals(before.placement().imagePlatforms());
         return new Placement(
                 constraints,
@@ -210,11 +210,10 @@ public final class SpecReader {
         int target = port.count("TargetPort");
         int published = port.count("PublishedPort");
         if (target < 1 || target > 65_535 || published > 65_535) {
-            throw new SpecException("EndpointSpec: port " + (published > 65_535 ? published : target)
-                    + " is none: ports are between 1 and 65535");
+            throw new SpecException("EndpointSpec: invalid port " + (published > 65_535 ? published : target) + ": must be between 1 and 65535");
         }
         var protocol =
-                Words.of(PortSpec.Protocol.class, port.text("Protocol"), Defaults.PROTOCOL, "protocol of a port");
+                Words.of(PortSpec.Protocol.class, port.text("Protocol"), Defaults.PROTOCOL, "port protocol");
         var outside = published == 0 ? Optional.<Integer>empty() : Optional.of(published);
         var same = before.ports().stream()
                 .filter(own -> own.target() == target

@@ -2,16 +2,19 @@ package io.stackctl.wire.engine;
 
 import java.util.Locale;
 
-/** The API's words, and the constants that they stand for. */
+/** Maps the API's enumerated strings to enum constants. */
 public final class Words {
     private Words() {}
 
-    /** {@code what}: for the sentence when it is none of them, such as {@code RestartCondition}. An empty word is the default. */
+    /**
+     * Returns {@code usual} for an empty string. {@code what} names the field in error messages, such as {@code
+     * RestartCondition}.
+     */
     static <E extends Enum<E>> E of(Class<E> type, String word, E usual, String what) throws SpecException {
         return word.isEmpty() ? usual : of(type, word, what);
     }
 
-    /** Where there is no default. */
+    /** Parses a value that has no default. */
     public static <E extends Enum<E>> E of(Class<E> type, String word, String what) throws SpecException {
         for (var constant : type.getEnumConstants()) {
             if (constant.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(word)) {

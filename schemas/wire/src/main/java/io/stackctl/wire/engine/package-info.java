@@ -1,4 +1,4 @@
-/** Reads what the Docker Engine API says of services and networks into the cluster's own specs. Start at {@code SpecReader}. */
+/** Converts Docker Engine API service and network objects to the cluster's specs. Start at {@code SpecReader}. */
 @NullMarked
 package io.stackctl.wire.engine;
 

@@ -10,11 +10,11 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** The platform's rules for the path from a certificate to a root. */
+/** Creates trust managers that use the JDK's certificate path validation. */
 public final class CertificatePaths {
     private CertificatePaths() {}
 
-    /** To one of these roots. */
+    /** Returns a trust manager that trusts the given roots. */
     public static X509ExtendedTrustManager to(List<X509Certificate> roots) {
         try {
             var store = KeyStore.getInstance("PKCS12");
@@ -24,11 +24,11 @@ public final class CertificatePaths {
             }
             return in(store);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("the platform cannot hold a root certificate", e);
+            throw new IllegalStateException("cannot create a trust store for the root certificates", e);
         }
     }
 
-    /** To a root that the platform itself believes. */
+    /** Returns a trust manager that trusts the JDK's default roots. */
     public static X509ExtendedTrustManager toPlatformRoots() throws GeneralSecurityException {
         return in(null);
     }

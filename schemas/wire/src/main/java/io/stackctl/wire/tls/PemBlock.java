@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A block of PEM; what stands around blocks is for people.
+ * A PEM block. Text outside blocks is ignored.
  *
- * @param base64 what it holds, which may be secret
+ * @param base64 the content, which may be secret
  */
 public record PemBlock(String label, String base64) {
     public static final String CERTIFICATE = "CERTIFICATE";
@@ -18,7 +18,7 @@ public record PemBlock(String label, String base64) {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\s+([A-Za-z0-9+/=\\s]*?)-----END \\1-----");
 
-    /** Those of a text, in their order. */
+    /** Returns the blocks of a text, in order. */
     public static List<PemBlock> read(String text) {
         return BLOCK.matcher(text)
                 .results()
@@ -27,21 +27,21 @@ public record PemBlock(String label, String base64) {
     }
 
     /**
-     * What it holds.
+     * Returns the decoded content.
      *
-     * @throws IllegalArgumentException it cannot be read
+     * @throws IllegalArgumentException if the content is not valid base64
      */
     public byte[] bytes() {
         return Base64.getMimeDecoder().decode(base64);
     }
 
-    /** In the form that Go writes, for the digest in a join token is one of these bytes. */
+    /** Writes a block exactly as Go does, because the digest in a join token covers these bytes. */
     public static String write(String label, byte[] bytes) {
         var lines = Base64.getMimeEncoder(COLUMNS, "\n".getBytes(StandardCharsets.US_ASCII));
         return "-----BEGIN " + label + "-----\n" + lines.encodeToString(bytes) + "\n-----END " + label + "-----\n";
     }
 
-    /** Without what it holds. */
+    /** Omits the content, which may be secret. */
     @Override
     public String toString() {
         return "PemBlock[" + label + "]";

@@ -1,4 +1,7 @@
-/** What tool and daemon have in common of TLS: certificates and keys as text, and paths that lead to given roots. */
+/**
+ * TLS code shared by the CLI and the daemon: certificates and keys in PEM format, and certificate path validation
+ * against given roots.
+ */
 @NullMarked
 package io.stackctl.wire.tls;
 
