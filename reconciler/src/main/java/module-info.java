@@ -1,8 +1,8 @@
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Specs, cluster state and every decision over them, as pure functions. The list of requirements is the proof: nothing
- * here can reach a file, a socket, a clock library or a log.
+ * Specs, cluster state and all decisions about them, as pure functions. The module has no runtime dependencies, so nothing
+ * in it can use an I/O, networking, clock or logging library.
  */
 @NullMarked
 module io.stackctl.reconciler {

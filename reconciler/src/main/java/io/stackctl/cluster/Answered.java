@@ -2,5 +2,7 @@ package io.stackctl.cluster;
 
 import java.time.Instant;
 
-/** That a request was carried out, and with which revision; kept for a while so that a retry gets the same answer. */
+/**
+ * Records the revision at which a request was executed. It is kept for a while so that a retry gets the same response.
+ */
 public record Answered(Revision revision, Instant at) {}

@@ -8,8 +8,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * The requests that were carried out and may be asked again. Immutable, like {@link Table}. They are forgotten from the
- * oldest on, so they are kept in that order as well: whoever looks for the old ones does not walk over all.
+ * The executed requests that a client may still retry. Immutable, like {@link Table}. Entries expire oldest first, so
+ * they are also indexed by revision, which avoids a full scan on expiry.
  */
 public final class Answers {
     public static final Answers NONE = new Answers(Table.empty(), Table.empty());
@@ -34,7 +34,7 @@ public final class Answers {
         return byRequest.contains(request);
     }
 
-    /** In order of the requests' ids. */
+    /** The request IDs, in ascending order. */
     public Stream<RequestId> keys() {
         return byRequest.keys();
     }
@@ -43,12 +43,15 @@ public final class Answers {
         byRequest.forEach(action);
     }
 
-    /** The revisions that answered requests, the oldest first; each with its requests. */
+    /** The requests grouped by the revision that executed them, oldest first. */
     public Iterable<List<RequestId>> oldestFirst() {
         return byRevision;
     }
 
-    /** These and more that were given with one revision. Whoever was answered before has the new answer alone. */
+    /**
+     * Returns a copy with the given requests, all executed at one revision. A request that is already present keeps
+     * only the new result.
+     */
     public Answers with(List<RequestId> requests, Answered answered) {
         if (requests.isEmpty()) {
             return this;
@@ -73,7 +76,7 @@ public final class Answers {
         return left;
     }
 
-    /** Without those that were given up to a revision, that one included. */
+    /** Returns a copy without the requests executed up to and including the given revision. */
     public Answers after(Revision through) {
         var left = byRequest;
         var revisions = byRevision;

@@ -1,9 +1,12 @@
 package io.stackctl.cluster;
 
-/** What became of a transaction on a state. */
+/** The result of applying a transaction to a state. */
 public sealed interface Applied {
     record Ok(ClusterState state) implements Applied {}
 
-    /** It was computed from another revision; the state is as it was. Happens on all replicas alike. */
+    /**
+     * The transaction was computed from a different revision, so the state is unchanged. All replicas get the same
+     * result.
+     */
     record Stale(Revision expected, Revision actual) implements Applied {}
 }

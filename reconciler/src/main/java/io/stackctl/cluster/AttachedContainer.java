@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A container that somebody has started on a node and put on a network of the cluster. It is nobody's task.
+ * A standalone container that a user started on a node and attached to a cluster network. It is not a task.
  *
- * @param names by which tasks reach it, in lower case
+ * @param names the DNS names by which tasks reach it, in lower case
  */
 public record AttachedContainer(NetworkId network, Ipv4Address address, List<String> names)
         implements Comparable<AttachedContainer> {

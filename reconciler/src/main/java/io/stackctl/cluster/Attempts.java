@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The restarts that led to a task: of its slot, under its spec version.
+ * The restart history of a task's slot under the task's spec version.
  *
- * @param total restarts so far, 0 for a slot's first task
- * @param consecutive restarts in a row without ten good minutes between, or a run that ended as a timetable wants it; drives
- *     the back-off
- * @param early how many of the attempts that the running rollout made here ended before their monitor time was over
- * @param recent when the last restarts were, oldest first, at most {@link Limits#RECENT_RESTARTS}
+ * @param total the number of restarts so far; 0 for a slot's first task
+ * @param consecutive the number of restarts since the last ten minutes of uptime or the last successful scheduled run;
+ *     determines the backoff
+ * @param early the number of the current rollout's attempts in this slot that ended within their monitor period
+ * @param recent the times of the latest restarts, oldest first; at most {@link Limits#RECENT_RESTARTS}
  */
 public record Attempts(int total, int consecutive, int early, List<Instant> recent) {
     public static final Attempts NONE = new Attempts(0, 0, 0, List.of());
@@ -18,7 +18,7 @@ public record Attempts(int total, int consecutive, int early, List<Instant> rece
     public Attempts {
         recent = List.copyOf(recent);
         if (recent.size() > Limits.RECENT_RESTARTS) {
-            throw new IllegalArgumentException("too many restarts kept: " + recent.size());
+            throw new IllegalArgumentException("too many recent restarts: " + recent.size());
         }
     }
 

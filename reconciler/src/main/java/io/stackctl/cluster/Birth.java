@@ -1,6 +1,6 @@
 package io.stackctl.cluster;
 
-/** When a task was made, in the order of the log: which of two tasks is newer is decided by this, never by clocks. */
+/** A task's creation position in the Raft log. This position, never a clock, determines which of two tasks is newer. */
 public record Birth(Revision revision, int ordinal) implements Comparable<Birth> {
     @Override
     public int compareTo(Birth other) {

@@ -2,7 +2,10 @@ package io.stackctl.cluster;
 
 import java.util.Arrays;
 
-/** An immutable run of bytes that never prints itself: keys, sealed secrets, contents. */
+/**
+ * An immutable byte sequence whose {@code toString} hides the content. Holds keys, encrypted secrets and config
+ * content.
+ */
 public final class Bytes {
     private final byte[] bytes;
 

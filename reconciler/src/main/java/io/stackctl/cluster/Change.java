@@ -2,7 +2,10 @@ package io.stackctl.cluster;
 
 import io.stackctl.spec.ServiceSpec;
 
-/** One entry of a transaction: a whole object is put, or removed. The write side of the system is this list of cases. */
+/**
+ * One entry of a transaction: it stores or removes a whole object. Every write to the cluster state is one of these
+ * cases.
+ */
 public sealed interface Change {
     record PutSettings(ClusterSettings settings) implements Change {}
 
@@ -50,9 +53,12 @@ public sealed interface Change {
 
     record PutAnswer(RequestId request, Answered answered) implements Change {}
 
-    /** Forgets the answers that were given up to a revision, that one included. */
+    /** Removes the request results recorded up to and including a revision. */
     record RemoveAnswers(Revision through) implements Change {}
 
-    /** Changes nothing: so that events tell who used the container of a task, and how, in a word such as {@code exec}. */
+    /**
+     * Changes no state. It produces an event that records who accessed a task's container and how, for example {@code
+     * exec}.
+     */
     record NoteUse(TaskKey task, String use, String user) implements Change {}
 }

@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
-/** The identity of a certificate with which an operator's tool speaks to managers over the network. */
+/** Identifies a client certificate, which the CLI uses to connect to managers over the network. */
 public record ClientId(String value) implements Comparable<ClientId> {
     public ClientId {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an id is not empty");
+            throw new IllegalArgumentException("an ID must not be empty");
         }
     }
 

@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
-/** Names one cluster for ever; containers and certificates carry it. */
+/** The permanent ID of a cluster. Containers and certificates carry it. */
 public record ClusterId(String value) implements Comparable<ClusterId> {
     public ClusterId {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an id is not empty");
+            throw new IllegalArgumentException("an ID must not be empty");
         }
     }
 

@@ -12,19 +12,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What holds for the whole cluster.
+ * Cluster-wide settings.
  *
  * @param id empty before the first transaction
- * @param format of log entries and snapshots that the leader writes
- * @param taskHistory tasks kept for each slot, the running one among them
- * @param addressPools where subnets of networks come from, each cut into pieces of {@code poolPrefix}
- * @param lastSubnet the allocator goes on after it, so that the subnet of a removed network rests before it comes back
- * @param contentKey seals secrets and makes their versions; empty before the first transaction
- * @param removedNodes until when a certificate of each may hold still: managers that do not know the node yet tell by it
- *     that it is not a new one
- * @param dataPathPort UDP port on which every node takes packets of other nodes' containers
- * @param dataPathRange from which each node has an address, by which the others pass on what comes to published ports
- * @param wireguardPort UDP port on which every node takes the packets of encrypted networks; 0 for the usual one
+ * @param format the format in which the leader writes log entries and snapshots
+ * @param taskHistory the number of tasks retained per slot, including the running task
+ * @param addressPools the pools from which network subnets of length {@code poolPrefix} are allocated
+ * @param lastSubnet the last subnet allocated; allocation continues after it, so that a removed network's subnet is not
+ *     reused immediately
+ * @param contentKey encrypts secrets and derives their versions; empty before the first transaction
+ * @param removedNodes the latest certificate expiry of each removed node; lets a manager distinguish a removed node
+ *     from a new node that it does not know yet
+ * @param dataPathPort the UDP port on which every node receives overlay network traffic
+ * @param dataPathRange the range that gives each node an address, to which other nodes forward routing mesh traffic
+ * @param wireguardPort the UDP port on which every node receives the traffic of encrypted networks; 0 for the default
  */
 public record ClusterSettings(
         Optional<ClusterId> id,
@@ -39,16 +40,18 @@ public record ClusterSettings(
         int dataPathPort,
         Subnet dataPathRange,
         int wireguardPort) {
-    /** Docker's own; both may use it on one machine, since their packets have other numbers. */
+    /** The same port as Docker's. Both can use it on one host because their VXLAN IDs differ. */
     public static final int DATA_PATH_PORT = 4789;
 
-    /** Kept for tests between networks: no company's or provider's network has it. */
+    /** Reserved for network benchmarking, so no corporate or provider network uses it. */
     public static final Subnet DATA_PATH_RANGE = Subnet.parse("198.19.0.0/16").orElseThrow();
 
-    /** Beside Docker's own, and not WireGuard's usual one, which a machine may have for a network of its own. */
+    /**
+     * Adjacent to Docker's port. WireGuard's standard port is avoided because the host may use it for its own network.
+     */
     public static final int WIREGUARD_PORT = 4788;
 
-    /** The first format of the log that keeps where containers of other nodes are. */
+    /** The first log format that stores the location of containers on other nodes. */
     private static final int DATA_PATH_FORMAT = 2;
 
     private static final int ATTACHED_FORMAT = 3;
@@ -59,7 +62,7 @@ public record ClusterSettings(
 
     private static final int TASK_NAMES_FORMAT = 6;
 
-    /** Removed nodes that are remembered: the settings are written whole with each change of them. */
+    /** The maximum number of removed nodes to remember. Bounded because every change rewrites the settings in full. */
     static final int REMOVED_MOST = 500;
 
     public static final ClusterSettings INITIAL = new ClusterSettings(
@@ -79,17 +82,20 @@ public record ClusterSettings(
                 wireguardPort == 0 || wireguardPort == dataPathPort ? usualWireguardPort(dataPathPort) : wireguardPort;
     }
 
-    /** Beside that of other packets, which clusters have chosen before there was another. */
+    /**
+     * Returns the default WireGuard port, which avoids the data path port: existing clusters may already use that
+     * number.
+     */
     public static int usualWireguardPort(int dataPathPort) {
         return dataPathPort == WIREGUARD_PORT ? DATA_PATH_PORT : WIREGUARD_PORT;
     }
 
-    /** 0 while it is the usual one, which makes room for {@link #dataPathPort}. */
+    /** Returns the configured WireGuard port, or 0 for the default, which yields to {@link #dataPathPort}. */
     public int chosenWireguardPort() {
         return wireguardPort == usualWireguardPort(dataPathPort) ? 0 : wireguardPort;
     }
 
-    /** Of a cluster that has removed no node. */
+    /** Creates settings with no removed nodes. */
     public ClusterSettings(
             Optional<ClusterId> id,
             int format,
@@ -111,7 +117,7 @@ public record ClusterSettings(
                 Immutable.emptyMap());
     }
 
-    /** With Docker's port for the packets between containers of several nodes. */
+    /** Creates settings with Docker's data path port. */
     public ClusterSettings(
             Optional<ClusterId> id,
             int format,
@@ -136,7 +142,7 @@ public record ClusterSettings(
                 DATA_PATH_RANGE);
     }
 
-    /** With the usual port for the packets of encrypted networks. */
+    /** Creates settings with the default WireGuard port. */
     public ClusterSettings(
             Optional<ClusterId> id,
             int format,
@@ -164,22 +170,22 @@ public record ClusterSettings(
                 WIREGUARD_PORT);
     }
 
-    /** Whether networks reach over several nodes: not before every manager can keep what that takes. */
+    /** Whether networks can span nodes. Requires a log format in which every manager can store the necessary state. */
     public boolean joinsNodes() {
         return format >= DATA_PATH_FORMAT;
     }
 
-    /** Whether containers that are no tasks may join networks, likewise. */
+    /** Whether the log format allows standalone containers to attach to networks. */
     public boolean letsAttach() {
         return format >= ATTACHED_FORMAT;
     }
 
-    /** Whether networks can be encrypted between nodes, likewise. */
+    /** Whether the log format allows encrypted networks. */
     public boolean encrypts() {
         return format >= ENCRYPTED_FORMAT;
     }
 
-    /** Whether networks can have IPv6 addresses, likewise. */
+    /** Whether the log format allows networks with IPv6 addresses. */
     public boolean givesIpv6() {
         return format >= IPV6_FORMAT;
     }
@@ -301,14 +307,14 @@ public record ClusterSettings(
                 wireguardPort);
     }
 
-    /** Managers that were given up, when another of them went on alone. */
+    /** The number of managers that were dropped when another manager recovered from a loss of quorum. */
     long managersGivenUp() {
         return removedNodes.values().stream().filter(Instant.MAX::equals).count();
     }
 
     /**
-     * A node is removed, whose certificate holds until then at the latest. Those that hold no more are forgotten, and when
-     * there are too many, those that would be forgotten next.
+     * Records a removed node whose certificate expires by {@code until}. Drops the expired entries and, if too many
+     * remain, those closest to expiry.
      */
     public ClusterSettings withRemovedNode(NodeId node, Instant until, Instant now) {
         var left = new TreeMap<>(removedNodes);

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Everything the cluster knows after one transaction. Immutable; the only way on is {@link #apply}.
+ * The complete cluster state after one transaction. Immutable; {@link #apply} produces the next state.
  *
  * @param at the time of the last transaction
- * @param logins with what nodes log in to registries, by service; not a part of its specs, which are compared and shown
+ * @param logins the registry credentials of each service; kept out of its specs, which are compared and displayed
  * @param trust empty before the first transaction
  * @param quarantines what the leader has quarantined, so that every manager can report it
  */
@@ -81,10 +81,13 @@ public record ClusterState(
             Answers.NONE,
             Optional.empty());
 
-    /** More than are made while managers that were given up lead nodes of their own; fewer than a restore is ahead by. */
+    /**
+     * Exceeds the number of revisions that dropped managers can produce while they still lead some nodes, and is less
+     * than the jump made by a restore.
+     */
     private static final long REVISIONS_OF_RECOVERY = 10_000_000;
 
-    /** Deterministic and total: the same on every replica, whatever the transaction holds. */
+    /** Applies a transaction. Deterministic and total: every replica gets the same result for any transaction. */
     public Applied apply(Transaction transaction) {
         if (!transaction.basedOn().equals(revision)) {
             return new Applied.Stale(transaction.basedOn(), revision);
@@ -95,7 +98,7 @@ public record ClusterState(
         return new Applied.Ok(state.at(next, transaction.at(), answers));
     }
 
-    /** This state with the changes in it, at the same revision: for drafts and snapshots. */
+    /** Returns this state with the changes applied, at the same revision. Used for drafts and snapshots. */
     public ClusterState with(List<Change> changes) {
         var state = this;
         for (var change : changes) {
@@ -104,7 +107,7 @@ public record ClusterState(
         return state;
     }
 
-    /** This state with one change in it, at the same revision. */
+    /** Returns this state with one change applied, at the same revision. */
     public ClusterState with(Change change) {
         return switch (change) {
             case Change.PutSettings(var value) -> settings(value);
@@ -137,7 +140,9 @@ public record ClusterState(
         };
     }
 
-    /** The state as changes that lead to it from {@link #EMPTY}; with revision and time it is the snapshot. */
+    /**
+     * Returns the changes that build this state from {@link #EMPTY}. With the revision and time, they form a snapshot.
+     */
     public Stream<Change> asChanges() {
         return Stream.of(
                         Stream.of(new Change.PutSettings(settings)),
@@ -159,14 +164,15 @@ public record ClusterState(
     }
 
     /**
-     * Of two states of a cluster, the one that counts has the higher. That is the later revision; but a manager that goes on
-     * alone may lack the last ones, and those that it gave up may be back and make more.
+     * Ranks two states of a cluster: the state with the higher precedence wins. The revision alone is not enough,
+     * because a manager that recovers from a loss of quorum may lack the latest revisions, and the managers that it
+     * dropped may return and produce more.
      */
     public long precedence() {
         return revision.value() + REVISIONS_OF_RECOVERY * settings.managersGivenUp();
     }
 
-    /** The spec of that key. A service, task or kept revision never names one that is not there. */
+    /** Returns the spec with the given key. Every spec that a service, task or retained revision refers to exists. */
     public ServiceSpec spec(SpecKey key) {
         return specs.get(key).orElseThrow(() -> new IllegalStateException("no spec " + key));
     }
@@ -176,7 +182,7 @@ public record ClusterState(
         return spec(service.spec());
     }
 
-    /** The same content under a revision and time: how a snapshot's changes become a state again. */
+    /** Returns the same content with the given revision and time. Used to rebuild a state from a snapshot's changes. */
     public ClusterState restoredAs(Revision restored, Instant time) {
         return at(restored, time, requests);
     }

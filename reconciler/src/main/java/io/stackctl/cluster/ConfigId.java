@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
-/** Names one version of one config. */
+/** Identifies one version of a config. */
 public record ConfigId(String value) implements Comparable<ConfigId> {
     public ConfigId {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an id is not empty");
+            throw new IllegalArgumentException("an ID must not be empty");
         }
     }
 

@@ -3,16 +3,17 @@ package io.stackctl.cluster;
 import java.util.Optional;
 
 /**
- * How a node takes part in networks that reach over several nodes.
+ * Describes how a node takes part in overlay networks.
  *
- * @param address where the other nodes send packets for its containers; empty for the address by which the node is known
- * @param mtu the largest packet that this address takes
- * @param ports by what clients are led to the tasks behind published ports, {@code nftables} or {@code proxy}; empty from daemons that
- *     do not say
- * @param filter where the machine's own rules refuse what comes in; empty when they do not
- * @param wireguardKey public, in base64: with it the others encrypt what they send here; empty where the kernel has no WireGuard
- * @param ipv6 whether containers here have IPv6 addresses on networks that have some
- * @param ipv6Obstacle why they have none; empty from daemons that do not say
+ * @param address where other nodes send traffic for this node's containers; empty to use the node's own address
+ * @param mtu the MTU at that address
+ * @param ports how the node routes published ports to tasks, {@code nftables} or {@code proxy}; empty if the daemon
+ *     does not report it
+ * @param filter where the host's own firewall rules reject incoming traffic; empty if they do not
+ * @param wireguardKey the public key, in base64, with which other nodes encrypt traffic to this node; empty if the
+ *     kernel lacks WireGuard
+ * @param ipv6 whether this node's containers get IPv6 addresses on IPv6-enabled networks
+ * @param ipv6Obstacle why they do not; empty if the daemon does not report it
  */
 public record DataPath(
         String address, int mtu, String ports, String filter, String wireguardKey, boolean ipv6, String ipv6Obstacle) {
@@ -36,7 +37,10 @@ public record DataPath(
         return new DataPath(address, mtu, ports, filter, key, ipv6, ipv6Obstacle);
     }
 
-    /** {@code obstacle}: what keeps containers from having IPv6 addresses; empty when nothing does. */
+    /**
+     * Sets IPv6 support. {@code obstacle} is the reason that containers cannot have IPv6 addresses, or empty if they
+     * can.
+     */
     public DataPath withIpv6(Optional<String> obstacle) {
         return new DataPath(address, mtu, ports, filter, wireguardKey, obstacle.isEmpty(), obstacle.orElse(""));
     }

@@ -1,14 +1,14 @@
 package io.stackctl.cluster;
 
-/** What the managers want of a task. Only ever moves down this list. */
+/** The desired state of a task, set by the managers. It only advances in the order declared here. */
 public enum Desired {
-    /** Prepare (pull, create), and wait. */
+    /** Pull the image, create the container, and wait. */
     READY,
     RUNNING,
-    /** Run to success: a job's task. */
+    /** Run to successful completion. Used for the tasks of jobs. */
     COMPLETE,
-    /** Stop, and stay in the history. */
+    /** Stop, and remain in the task history. */
     SHUTDOWN,
-    /** Stop, then be forgotten. */
+    /** Stop, then delete the task. */
     REMOVE
 }

@@ -3,8 +3,9 @@ package io.stackctl.cluster;
 import java.time.Instant;
 
 /**
- * When the next run of a service begins.
+ * The start time of a service's next scheduled run.
  *
- * @param timetable that says so, as {@link io.stackctl.spec.Schedule#timetable()} has it: under another one it means nothing
+ * @param timetable the {@link io.stackctl.spec.Schedule#timetable()} from which the time was computed; the time is
+ *     invalid under any other schedule
  */
 public record Due(Instant at, String timetable) {}

@@ -9,16 +9,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a machine has and reaches itself, by IPv4. A network of containers with the same addresses would cut it off from them.
+ * A host's own IPv4 addresses and routes. A container network that overlapped them would cut the host off from those
+ * destinations.
  *
- * @param addresses its own
- * @param routes where it finds others, but for the way to the rest of the world; a single address where it needs that one above all,
- *     such as its name server
+ * @param addresses the host's addresses
+ * @param routes the host's routes except the default route, plus single addresses that the host depends on, such as its
+ *     DNS server
  */
 public record HostNetworks(List<Ipv4Address> addresses, List<Subnet> routes) {
     public static final HostNetworks NONE = new HostNetworks(List.of(), List.of());
 
-    /** A route to so much leads to the rest of the world, in two or more parts as VPNs do it. */
+    /**
+     * A route with this prefix length or shorter is part of a default route. VPNs split the default route into two or
+     * more parts.
+     */
     private static final int WORLD = 7;
 
     public HostNetworks {
@@ -26,7 +30,10 @@ public record HostNetworks(List<Ipv4Address> addresses, List<Subnet> routes) {
         routes = List.copyOf(routes);
     }
 
-    /** In an order of their own, so that nothing changes when the machine tells them in another; of too many the widest routes. */
+    /**
+     * Sorts the input, so that the order in which the host reports it does not matter. If there are too many routes,
+     * keeps the widest.
+     */
     public static HostNetworks of(Collection<Ipv4Address> addresses, Collection<Subnet> routes) {
         return new HostNetworks(
                 addresses.stream()
@@ -42,17 +49,17 @@ public record HostNetworks(List<Ipv4Address> addresses, List<Subnet> routes) {
                         .toList());
     }
 
-    /** What it has and reaches besides. */
+    /** Returns a copy with additional routes. */
     public HostNetworks withRoutes(Collection<Subnet> more) {
         return of(addresses, Stream.concat(routes.stream(), more.stream()).toList());
     }
 
-    /** An address of the machine that lies there. */
+    /** Returns an address of the host within the subnet, if any. */
     public Optional<Ipv4Address> addressIn(Subnet subnet) {
         return addresses.stream().filter(subnet::contains).findFirst();
     }
 
-    /** The narrowest route that leads there, or to a part of it. */
+    /** Returns the most specific route that overlaps the subnet. */
     public Optional<Subnet> routeInto(Subnet subnet) {
         return routes.stream().filter(subnet::overlaps).max(Comparator.comparingInt(Subnet::prefix));
     }

@@ -1,7 +1,9 @@
 package io.stackctl.cluster;
 
-/** Makes new object ids. Only the proposer of a transaction does; the ids travel in its changes. */
+/**
+ * Generates object IDs. Only the proposer of a transaction generates IDs; other managers receive them in its changes.
+ */
 public interface Ids {
-    /** A new id: 25 characters of base 36 in a real cluster, a counter in simulations. Never given twice. */
+    /** Returns a unique ID: 25 base-36 characters in a real cluster, a counter in simulations. */
     String next();
 }

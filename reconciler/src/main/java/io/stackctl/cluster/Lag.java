@@ -1,17 +1,22 @@
 package io.stackctl.cluster;
 
 /**
- * Whether the names and ports of a node that is ready keep up with the cluster. It is stored as the message of the node's status, which
- * every version and Docker's own tools show: so these texts must stay as they are.
+ * Whether a ready node applies DNS and load balancer updates in time. The value is stored as the node's status message,
+ * which other versions read and compare, so the stored texts must not change. Use {@link #explain} for display.
  */
 public enum Lag {
     NONE(""),
 
-    /** It is not waited for, and gets no new tasks. */
+    /** The node is out of sync. It gets no new tasks, and deploys do not wait for it. */
     BEHIND("behind: its names and ports do not follow the cluster, and it gets no new tasks"),
 
-    /** So are all others that could take its tasks. To go on without any of them would call a deploy done that nobody serves. */
+    /**
+     * The node is out of sync, and so is every other node that could take its tasks. Deploys wait for it; otherwise a
+     * deploy that no node serves would be reported as complete.
+     */
     AWAITED("behind: its names and ports do not follow the cluster, and deploys wait for it");
+
+    private static final String OUT_OF_SYNC = "out of sync: DNS and load balancer updates are not being applied";
 
     private final String message;
 
@@ -24,13 +29,28 @@ public enum Lag {
         return said.equals(BEHIND.message) ? BEHIND : said.equals(AWAITED.message) ? AWAITED : NONE;
     }
 
-    /** The node's {@link #message}, followed by the cause if its daemon reported one. Empty for a node that is in sync. */
+    /**
+     * Describes the node's sync state for users, with the cause if its daemon reported one. Empty for a node that is in
+     * sync.
+     */
     public static String explain(Node node) {
         var lag = of(node);
         var cause = node.description().syncError();
-        return lag == NONE || cause.isEmpty() ? lag.message : lag.message + "; cause: " + cause;
+        var text =
+                switch (lag) {
+                    case NONE -> "";
+                    case BEHIND -> OUT_OF_SYNC + "; the node gets no new tasks";
+                    case AWAITED -> OUT_OF_SYNC + "; deploys wait for it";
+                };
+        return lag == NONE || cause.isEmpty() ? text : text + "; cause: " + cause;
     }
 
+    /** The node's status message for display: {@link #explain} if the node is out of sync, otherwise the stored message. */
+    public static String statusMessage(Node node) {
+        return of(node) == NONE ? node.status().message() : explain(node);
+    }
+
+    /** The stored text. Do not show it to users. */
     public String message() {
         return message;
     }

@@ -6,10 +6,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * What a user may mean by a word: the object with that id, else those with that name, else those whose id begins with it.
- * Docker looks in the same order.
- */
+/** Resolves a user-supplied reference by full ID, then by name, then by ID prefix. Docker uses the same order. */
 public final class Matches {
     private Matches() {}
 

@@ -11,15 +11,17 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A network of the cluster.
+ * A cluster network.
  *
- * @param subnet no other network of the cluster overlaps it; empty until the allocator gave one
+ * @param subnet overlaps no other cluster network; empty until allocated
  * @param gateways the address of each node's bridge
- * @param lastGiven the allocator goes on after it, so that a freed address rests before it is given again
- * @param removing it goes when the last task on it has ended
- * @param vxlan joins its bridges on several nodes; empty until the allocator gave it
- * @param ranges of each node whose own containers may join: the part of the subnet from which its engine gives them addresses
- * @param ipv6 where its IPv6 addresses are, given together with {@code subnet}; empty when it has none
+ * @param lastGiven the last address allocated; allocation continues after it, so that a freed address is not reused
+ *     immediately
+ * @param removing whether the network is deleted once its last task has ended
+ * @param vxlan connects the network's bridges across nodes; empty until allocated
+ * @param ranges for each node where standalone containers can attach, the part of the subnet from which its engine
+ *     assigns their addresses
+ * @param ipv6 the IPv6 subnet, allocated together with {@code subnet}; empty if the network has no IPv6
  */
 public record Network(
         NetworkId id,
@@ -38,7 +40,7 @@ public record Network(
         ranges = Immutable.sorted((Map<NodeId, Subnet>) ranges);
     }
 
-    /** One with IPv4 addresses alone. */
+    /** Creates an IPv4-only network. */
     public Network(
             NetworkId id,
             Optional<StackId> stack,
@@ -66,7 +68,7 @@ public record Network(
         this(id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, Immutable.emptyMap());
     }
 
-    /** Of one node alone, until the allocator joins its bridges. */
+    /** Creates a network that is local to one node until the allocator assigns it a VXLAN. */
     public Network(
             NetworkId id,
             Optional<StackId> stack,
@@ -83,7 +85,7 @@ public record Network(
         return spec.name();
     }
 
-    /** The same network with other labels: nothing else of its spec changes while it lives. */
+    /** Returns a copy with different labels. The rest of a network's spec never changes. */
     public Network with(NetworkSpec other) {
         return new Network(id, stack, other, subnet, gateways, lastGiven, createdAt, removing, vxlan, ranges, ipv6);
     }
@@ -97,7 +99,7 @@ public record Network(
         return new Network(id, stack, spec, subnet, given, last, createdAt, removing, vxlan, ranges, ipv6);
     }
 
-    /** From now on a stack's. */
+    /** Returns a copy owned by the given stack. */
     public Network ownedBy(StackId owner) {
         return new Network(
                 id, Optional.of(owner), spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, ranges, ipv6);

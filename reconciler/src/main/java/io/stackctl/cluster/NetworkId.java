@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
-/** Names one life of a network; the engine's object is named by it. */
+/** Identifies one instance of a network. The engine's network is named after this ID. */
 public record NetworkId(String value) implements Comparable<NetworkId> {
     public NetworkId {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an id is not empty");
+            throw new IllegalArgumentException("an ID must not be empty");
         }
     }
 

@@ -10,13 +10,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A machine of the cluster.
+ * A member of the cluster.
  *
- * @param incarnation counts the disks that this node had, and its changes of role, since a worker keeps no log; with the id it is
- *     the name of the raft peer
- * @param role what the operator wants it to be
- * @param description what the node last said of itself
- * @param transit the address by which other nodes pass on to it what comes for its tasks; empty while it has no data path
+ * @param incarnation increases when the node gets a new disk or changes role, since a worker keeps no Raft log;
+ *     together with the ID, it names the Raft peer
+ * @param role the role that the operator requested
+ * @param description the node's latest self-description
+ * @param transit the address to which other nodes forward traffic for this node's tasks; empty while the node has no
+ *     data path
  */
 public record Node(
         NodeId id,
@@ -33,7 +34,7 @@ public record Node(
         labels = Immutable.sorted((Map<String, String>) labels);
     }
 
-    /** One that other nodes pass nothing on to. */
+    /** Creates a node without a transit address. */
     public Node(
             NodeId id,
             int incarnation,
@@ -61,20 +62,20 @@ public record Node(
                 Optional.of(given));
     }
 
-    /** Managers hold the state and decide; every node runs tasks. */
+    /** Managers store the cluster state and make decisions. Nodes of both roles run tasks. */
     public enum Role {
         WORKER,
         MANAGER
     }
 
-    /** ACTIVE takes tasks, PAUSE keeps what it has, DRAIN gives its tasks away. */
+    /** ACTIVE accepts new tasks, PAUSE keeps only its current tasks, and DRAIN moves its tasks to other nodes. */
     public enum Availability {
         ACTIVE,
         PAUSE,
         DRAIN
     }
 
-    /** What managers think of the node's reachability. */
+    /** The node's reachability as seen by the managers. */
     public enum State {
         UNKNOWN,
         DOWN,
@@ -83,10 +84,10 @@ public record Node(
     }
 
     /**
-     * What managers know of the node.
+     * The node's status as seen by the managers.
      *
-     * @param address where other nodes reach it
-     * @param backBy until when it is waited for, since its daemon said that it stops and will be back; empty once it is
+     * @param address where other nodes reach the node
+     * @param backBy how long the managers wait for a daemon that announced a restart; empty once it has reconnected
      */
     public record NodeStatus(State state, String message, String address, Optional<Instant> backBy) {
         public NodeStatus(State state, String message, String address) {
@@ -95,15 +96,15 @@ public record Node(
     }
 
     /**
-     * What a node says of itself.
+     * What a node reports about itself.
      *
-     * @param nanoCpus all it has; 10^9 is one CPU
+     * @param nanoCpus the total CPU capacity; 10^9 is one CPU
      * @param formats the highest log format that its daemon reads
-     * @param engine empty while the node's engine does not answer
-     * @param heapBytes how large its daemon's heap may grow; 0 from older daemons, which do not say
-     * @param dataPath empty when its containers cannot reach those of other nodes
-     * @param serviceAddresses its containers reach the tasks of a service by the service's own address
-     * @param networks what it has and reaches itself; nothing from older daemons, which do not say
+     * @param engine empty while the node's engine is unresponsive
+     * @param heapBytes the daemon's maximum heap size; 0 from older daemons
+     * @param dataPath empty if its containers cannot reach containers on other nodes
+     * @param serviceAddresses whether its containers can reach services by virtual IP
+     * @param networks the host's addresses and routes; empty from older daemons
      * @param syncError why it does not apply DNS and load balancer updates; empty while it does, and from older daemons
      */
     public record Description(
@@ -244,7 +245,7 @@ public record Node(
             return copy(heapBytes, dataPath, serviceAddresses, found, attached, syncError);
         }
 
-        /** {@code now}: on networks of the cluster, without being tasks. */
+        /** Returns a copy with the standalone containers that are currently attached to cluster networks. */
         public Description withAttached(List<AttachedContainer> now) {
             return copy(heapBytes, dataPath, serviceAddresses, networks, now, syncError);
         }
@@ -285,7 +286,7 @@ public record Node(
         }
     }
 
-    /** Others can send it what nobody between them can read. */
+    /** Whether the node can receive encrypted overlay traffic. */
     public boolean encrypts() {
         return description
                 .dataPath()
@@ -293,22 +294,22 @@ public record Node(
                 .isPresent();
     }
 
-    /** Its containers have IPv6 addresses on networks that have some. */
+    /** Whether the node's containers get IPv6 addresses on IPv6-enabled networks. */
     public boolean hasIpv6() {
         return description.dataPath().filter(DataPath::ipv6).isPresent();
     }
 
-    /** It may be given new tasks. */
+    /** Whether new tasks can be scheduled on the node. */
     public boolean takesNewTasks() {
         return status.state() == State.READY && availability == Availability.ACTIVE && !behind();
     }
 
-    /** It does not keep up with the cluster, which goes on without it. */
+    /** Whether the node is out of sync and the cluster no longer waits for it. */
     public boolean behind() {
         return Lag.of(this) == Lag.BEHIND;
     }
 
-    /** What runs on it may stay. */
+    /** Whether the node's current tasks can stay on it. */
     public boolean keepsTasks() {
         return status.state() != State.DOWN && availability != Availability.DRAIN;
     }
@@ -326,8 +327,9 @@ public record Node(
     }
 
     /**
-     * A worker that is made a manager begins with an empty log: as a voter it is another one than it may have been. A
-     * manager that is made a worker is another as well, so that one that was a manager can be told from one that never was.
+     * Returns a copy with the given role. A promotion starts a new incarnation, because the node begins with an empty
+     * Raft log and must not be mistaken for an earlier voter. A demotion does too, so that a former manager can be
+     * distinguished from a node that never was one.
      */
     public Node with(Role other, Instant at) {
         int next = role == other ? incarnation : incarnation + 1;

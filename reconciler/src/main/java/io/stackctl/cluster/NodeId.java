@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
-/** Names one node for as long as it belongs to the cluster. */
+/** Identifies a node for as long as it belongs to the cluster. */
 public record NodeId(String value) implements Comparable<NodeId> {
     public NodeId {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an id is not empty");
+            throw new IllegalArgumentException("an ID must not be empty");
         }
     }
 

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The nodes that a user may mean: by full id, then by host name, then by a beginning of the id. Machines may share a host name,
- * and a machine that came back on an empty disk has an entry of before: nobody guesses which of them is meant.
+ * The nodes that match a user-supplied reference: by full ID, then by hostname, then by ID prefix. Nodes can share a
+ * hostname, and a node that rejoined with an empty disk leaves its old entry behind, so an ambiguous reference is never
+ * guessed.
  */
 public record NodesNamed(String name, List<Node> all) {
     public NodesNamed {
@@ -24,18 +25,16 @@ public record NodesNamed(String name, List<Node> all) {
                         node -> node.description().hostname()));
     }
 
-    /** The one that is meant; empty when there is none, or no telling which. */
+    /** Returns the matching node, or empty if there is no match or more than one. */
     public Optional<Node> only() {
         return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
     }
 
-    /** What to tell a user who may mean several: Docker's words, and what to choose from. */
+    /** Returns the error for an ambiguous reference: Docker's message, followed by the candidates. */
     public Optional<String> ambiguity() {
         return all.size() < 2
                 ? Optional.empty()
-                : Optional.of("node " + name + " is ambiguous (" + all.size() + " matches found): "
-                        + all.stream().map(NodesNamed::words).collect(Collectors.joining(", "))
-                        + "; name it by its id");
+                : Optional.of("node " + name + " is ambiguous (" + all.size() + " matches found): " + all.stream().map(NodesNamed::words).collect(Collectors.joining(", ")) + "; specify the node by its ID");
     }
 
     private static String words(Node node) {

@@ -1,9 +1,9 @@
 package io.stackctl.cluster;
 
 /**
- * What an agent last reported of a task; agents alone write it, but for NEW and ASSIGNED, which managers write, and
- * ORPHANED, which both do: the task was lost with its node, or ended since its node had lost the managers. Of two
- * reports the greater is the newer: a phase only moves down this list.
+ * The current state of a task. Agents report it, except that managers set NEW and ASSIGNED, and both can set ORPHANED:
+ * the task was lost with its node, or was stopped because its node lost contact with the managers. A phase only
+ * advances in the order declared here, so the greater of two reports is the newer.
  */
 public enum Phase {
     NEW,
@@ -19,7 +19,7 @@ public enum Phase {
     REJECTED,
     ORPHANED;
 
-    /** The task has ended: it holds no container that runs, no address and no reservation. */
+    /** Whether the task has ended and no longer holds a running container, an address or a reservation. */
     public boolean terminal() {
         return compareTo(COMPLETE) >= 0;
     }
@@ -29,7 +29,7 @@ public enum Phase {
         return this == STARTING || this == RUNNING;
     }
 
-    /** The task ended against the user's will. */
+    /** Whether the task failed or was rejected. */
     public boolean failure() {
         return this == FAILED || this == REJECTED;
     }

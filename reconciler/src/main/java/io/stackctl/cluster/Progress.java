@@ -3,23 +3,23 @@ package io.stackctl.cluster;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Where a service's rollout stands. Everything the updater needs is here or on the tasks; nothing lives in a thread. */
+/** The state of a service's rollout. The updater keeps all of its state here or on the tasks, none in memory. */
 public sealed interface Progress {
-    /** Nothing is rolling; the spec's version is the one that tasks have or get. */
+    /** No rollout is in progress. Current and new tasks use the service's spec version. */
     record Settled() implements Progress {}
 
     /**
-     * Slots are being moved to the service's version.
+     * Slots are being updated to the service's spec version.
      *
-     * @param born tasks older than this do not count for this rollout
-     * @param slots how many slots the rollout covers, for the failure ratio
-     * @param why a rollback was begun; empty for any other rollout
+     * @param born tasks older than this do not count toward this rollout
+     * @param slots the number of slots that the rollout covers, for the failure ratio
+     * @param why the reason for a rollback; empty for any other rollout
      */
     record Rolling(Direction direction, Instant startedAt, Birth born, int slots, Optional<String> why)
             implements Progress {
         /**
-         * For a change that replaces no task, such as of the number of replicas: what this rollout made is watched on, has
-         * its place in the window, and counts when it fails.
+         * Continues this rollout after a change that replaces no task, such as scaling. The tasks that it already
+         * created are still monitored, still occupy the update window, and still count if they fail.
          */
         public Rolling goingOn(int all) {
             return new Rolling(Direction.FORWARD, startedAt, born, all, Optional.empty());
@@ -27,20 +27,23 @@ public sealed interface Progress {
     }
 
     /**
-     * Nothing more is touched until the user says so.
+     * The rollout changes nothing until the user acts.
      *
-     * @param asked it stands still because the user wanted that, and not since too many slots failed
+     * @param asked true if the user paused it, false if too many slots failed
      */
     record Paused(Direction direction, String why, Instant at, boolean asked) implements Progress {
-        /** After a failure. */
+        /** Creates a pause caused by a failure. */
         public Paused(Direction direction, String why, Instant at) {
             this(direction, why, at, false);
         }
     }
 
-    /** The previous spec is back, since the rollout failed or somebody asked for it. */
+    /** The previous spec was restored, because the rollout failed or a user requested it. */
     record RolledBack(String why, Instant at) implements Progress {
-        /** How the reason ends when somebody asked for it. */
+        /**
+         * The suffix of the reason when a user requested the rollback. Reasons are stored, so this text must not
+         * change.
+         */
         public static final String ON_REQUEST = " on request";
 
         /** Whether the rollout failed. */
@@ -49,7 +52,7 @@ public sealed interface Progress {
         }
     }
 
-    /** To a new spec, or back to the one before. */
+    /** Toward a new spec, or back to the previous spec. */
     enum Direction {
         FORWARD,
         BACK

@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
-/** Chosen by a client for one request, so that a retry gets the first answer. */
+/** A client-chosen ID that makes a request idempotent: a retry gets the original response. */
 public record RequestId(String value) implements Comparable<RequestId> {
     public RequestId {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an id is not empty");
+            throw new IllegalArgumentException("an ID must not be empty");
         }
     }
 

@@ -1,12 +1,12 @@
 package io.stackctl.cluster;
 
-/** How many transactions the state has taken in. Grows by one with each, the same on every manager. */
+/** The number of transactions applied to the state. It is the same on every manager. */
 public record Revision(long value) implements Comparable<Revision> {
     public static final Revision ZERO = new Revision(0);
 
     public Revision {
         if (value < 0) {
-            throw new IllegalArgumentException("a revision is not negative: " + value);
+            throw new IllegalArgumentException("a revision must not be negative: " + value);
         }
     }
 

@@ -3,8 +3,8 @@ package io.stackctl.cluster;
 import io.stackctl.spec.ContentVersion;
 
 /**
- * A login to one registry, which only the cluster's key opens.
+ * The credentials for one registry, encrypted with the cluster's key.
  *
- * @param version tells whether another login is the same, without telling either
+ * @param version allows comparing credentials without revealing them
  */
 public record SealedLogin(ContentVersion version, Bytes sealed) {}

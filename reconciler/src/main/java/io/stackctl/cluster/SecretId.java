@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
-/** Names one version of one secret. */
+/** Identifies one version of a secret. */
 public record SecretId(String value) implements Comparable<SecretId> {
     public SecretId {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an id is not empty");
+            throw new IllegalArgumentException("an ID must not be empty");
         }
     }
 

@@ -11,23 +11,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A service as the cluster knows it. Its specs lie in {@link ClusterState#specs()}.
+ * A service in the cluster state. Its specs are stored in {@link ClusterState#specs()}.
  *
- * @param stack the owner; empty for a service made on its own
- * @param version of the spec that tasks should have
- * @param previous the version to go back to
- * @param ports the spec's ports with every published number filled in; a chosen number is kept while name, protocol and
- *     target stay
- * @param removing its tasks are on the way out, and it goes with the last of them
- * @param addresses its own on each of its networks, which lead to the tasks that serve; none for {@code dnsrr}, nor where the
- *     allocator had none left
- * @param transit the numbers by which nodes pass on to each other what comes to its published ports
- * @param stopped the user wants no task of it for now; its spec remembers how many there are to be
- * @param canary how many slots its update may move to the new spec before the user says that it may go on; empty for all. A
- *     rollout that is over has none
- * @param preDeploy it runs what a deploy needs before it changes anything, belongs to no revision, and stays for its output until the
- *     next deploy
- * @param due when the next run of its schedule begins; empty without one
+ * @param stack the owner; empty for a standalone service
+ * @param version the spec version that tasks should run
+ * @param previous the version to roll back to
+ * @param ports the spec's ports with every published port filled in; an assigned port is kept while its name, protocol
+ *     and target are unchanged
+ * @param removing whether its tasks are being removed; the service is deleted with the last task
+ * @param addresses its virtual IP on each network; none for {@code dnsrr}, or on a network with no free address
+ * @param transit the port numbers that nodes use to forward traffic for its published ports to each other
+ * @param stopped whether the user has stopped the service; the spec keeps the replica count
+ * @param canary how many slots the update may change before the user promotes it; empty for all slots, and once the
+ *     rollout has ended
+ * @param preDeploy whether it runs a pre-deploy command; such a service belongs to no revision and is kept for its logs
+ *     until the next deploy
+ * @param due the next scheduled run; empty without a schedule
  */
 public record Service(
         ServiceId id,
@@ -55,7 +54,7 @@ public record Service(
                 : canary;
     }
 
-    /** One that runs, and whose updates nobody holds back. */
+    /** Creates a service that is not stopped and has no canary. */
     public Service(
             ServiceId id,
             Optional<StackId> stack,
@@ -88,7 +87,7 @@ public record Service(
                 Optional.empty());
     }
 
-    /** Until the allocator gives it addresses. */
+    /** Creates a service that has no virtual IPs yet. */
     public Service(
             ServiceId id,
             Optional<StackId> stack,
@@ -125,7 +124,7 @@ public record Service(
                 stopped, canary, preDeploy, due);
     }
 
-    /** From now on a stack's. */
+    /** Returns a copy owned by the given stack. */
     public Service ownedBy(StackId owner) {
         return new Service(
                 id,
@@ -171,8 +170,8 @@ public record Service(
     }
 
     /**
-     * The next spec: its version, one more than the highest ever used, and the rollout that brings it. A spec that was
-     * never reached is no place to go back to, as long as there is one that was.
+     * Moves the service to a new spec version, one higher than any used before, with the rollout that applies it. A
+     * spec that was never fully rolled out becomes the rollback target only if no other spec is available.
      */
     public Service moved(SpecVersion next, Progress rollout, Instant at) {
         var reached = Optional.of(version);
@@ -201,7 +200,7 @@ public record Service(
                 due);
     }
 
-    /** Back on the spec before, which from now on is the only one to go to. */
+    /** Returns the service to its previous spec, leaving no further version to roll back to. */
     public Service back(SpecVersion before, Progress rollback, Instant at) {
         return new Service(
                 id,
@@ -222,7 +221,7 @@ public record Service(
                 due);
     }
 
-    /** With another version to roll back to. */
+    /** Returns a copy with a different version to roll back to. */
     public Service withPrevious(SpecVersion other) {
         return new Service(
                 id,
@@ -243,35 +242,35 @@ public record Service(
                 due);
     }
 
-    /** Without tasks until it is started again. */
+    /** Stops the service: it has no tasks until it is started again. */
     public Service stopped(Progress then, Instant at) {
         return new Service(
                 id, stack, name, version, previous, then, ports, createdAt, at, removing, addresses, transit, true,
                 canary, preDeploy, due);
     }
 
-    /** With its tasks again, if it was stopped. */
+    /** Starts the service again if it was stopped. */
     public Service started(Progress then, Instant at) {
         return new Service(
                 id, stack, name, version, previous, then, ports, createdAt, at, removing, addresses, transit, false,
                 canary, preDeploy, due);
     }
 
-    /** Whose update moves no more than so many slots to the new spec. */
+    /** Limits the service's update to the given number of slots. */
     public Service withCanary(Optional<Integer> slots) {
         return new Service(
                 id, stack, name, version, previous, progress, ports, createdAt, updatedAt, removing, addresses, transit,
                 stopped, slots, preDeploy, due);
     }
 
-    /** As one that runs before a deploy. */
+    /** Marks the service as a pre-deploy command. */
     public Service asPreDeploy() {
         return new Service(
                 id, stack, name, version, previous, progress, ports, createdAt, updatedAt, removing, addresses, transit,
                 stopped, canary, true, due);
     }
 
-    /** Whose next run begins then. */
+    /** Sets the next scheduled run. */
     public Service due(Optional<Due> next) {
         return new Service(
                 id, stack, name, version, previous, progress, ports, createdAt, updatedAt, removing, addresses, transit,

@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
-/** Names one life of a service. */
+/** Identifies one instance of a service. A recreated service has a new ID. */
 public record ServiceId(String value) implements Comparable<ServiceId> {
     public ServiceId {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an id is not empty");
+            throw new IllegalArgumentException("an ID must not be empty");
         }
     }
 

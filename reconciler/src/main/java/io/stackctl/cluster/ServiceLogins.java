@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * With what the nodes of a service log in to the registries of its images. There is one for each registry, the newest:
- * a service that goes back to an older spec does not go back to a password that may no longer hold.
+ * The credentials with which nodes pull a service's images. Only the newest credentials per registry are kept, so a
+ * rollback does not restore a password that may no longer be valid.
  *
- * @param registries by the registry's host
+ * @param registries the credentials by registry host
  */
 public record ServiceLogins(ServiceId service, SortedMap<String, SealedLogin> registries) {
     public ServiceLogins {

@@ -3,15 +3,15 @@ package io.stackctl.cluster;
 import java.time.Instant;
 
 /**
- * Whether a task is in the load balancers and names of the cluster. Managers write it; running is the agent's word,
- * serving is theirs.
+ * Whether a task is in the cluster's load balancers and DNS. Agents report whether a task is running; managers decide
+ * whether it is serving.
  */
 public sealed interface Serving {
     /**
-     * Not yet.
+     * The task is not serving yet.
      *
-     * @param since when it is about to be: its own node takes from then on what others pass on for it, and has to follow that
-     *     revision before any of them does so. {@link Revision#ZERO} before
+     * @param since the revision from which the task's own node accepts traffic forwarded to the task. That node must
+     *     apply this revision before other nodes forward any. {@link Revision#ZERO} until the task is about to serve
      */
     record Pending(Revision since) implements Serving {
         public Pending() {
@@ -23,24 +23,28 @@ public sealed interface Serving {
         }
     }
 
-    /** In since the revision {@code since}; every node that has applied it sends traffic. */
+    /**
+     * The task has been serving since revision {@code since}. Every node that has applied that revision sends traffic
+     * to it.
+     */
     record In(Revision since) implements Serving {}
 
     /**
-     * Taken out at {@code since}; counts as out everywhere when every node has applied that, or at {@code deadline}.
+     * The task was taken out of service at revision {@code since}. This takes full effect when every node has applied
+     * that revision, or at {@code deadline}.
      *
-     * @param end what managers will want of the task once no traffic reaches it: SHUTDOWN or REMOVE
+     * @param end the task's desired state once no traffic reaches it: SHUTDOWN or REMOVE
      */
     record Leaving(Revision since, Instant deadline, Desired end) implements Serving {}
 
     /**
-     * Out everywhere; open connections may end until {@code until}.
+     * No node sends new connections to the task. Open connections have until {@code until} to finish.
      *
-     * @param end as of {@link Leaving}
+     * @param end see {@link Leaving}
      */
     record Draining(Instant until, Desired end) implements Serving {}
 
-    /** No traffic reaches it. Only now may it be stopped. */
+    /** No traffic reaches the task. Only in this state may it be stopped. */
     record Out() implements Serving {}
 
     Serving PENDING = new Pending();

@@ -1,6 +1,6 @@
 package io.stackctl.cluster;
 
-/** The place that a task fills: the nth replica, or the one on a node. */
+/** The position that a task fills: the nth replica, or a global service's task on one node. */
 public sealed interface Slot extends Comparable<Slot> {
     /** Numbered from 1. */
     record Replica(int number) implements Slot {
@@ -23,7 +23,7 @@ public sealed interface Slot extends Comparable<Slot> {
         };
     }
 
-    /** What stands behind the service's name in that of a task: {@code 2} in {@code web.2}. */
+    /** The part of a task's name after the service name: {@code 2} in {@code web.2}. */
     default String suffix() {
         return switch (this) {
             case Replica(int number) -> Integer.toString(number);

@@ -1,6 +1,6 @@
 package io.stackctl.cluster;
 
-/** Finds one version of one service's spec. */
+/** Identifies one version of a service's spec. */
 public record SpecKey(ServiceId service, SpecVersion version) implements Comparable<SpecKey> {
     @Override
     public int compareTo(SpecKey other) {

@@ -1,6 +1,6 @@
 package io.stackctl.cluster;
 
-/** Which spec of a service: 1 for the first, one more for each that replaced it. */
+/** The version of a service's spec. It starts at 1 and increases with each new spec. */
 public record SpecVersion(long value) implements Comparable<SpecVersion> {
     public static final SpecVersion FIRST = new SpecVersion(1);
 

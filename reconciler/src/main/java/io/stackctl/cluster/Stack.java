@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stack: its name and the revisions that are kept.
+ * A stack and its retained revisions.
  *
- * @param revisions oldest first, at most {@link Limits#STACK_REVISIONS_MOST}; the last is the current one
- * @param removing its services are on the way out, and it goes with the last of them
+ * @param revisions oldest first, at most {@link Limits#STACK_REVISIONS_MOST}; the last is the current revision
+ * @param removing whether its services are being removed; the stack is deleted with the last service
  */
 public record Stack(StackId id, String name, List<StackRevision> revisions, boolean removing) {
     public Stack {
@@ -18,7 +18,7 @@ public record Stack(StackId id, String name, List<StackRevision> revisions, bool
         return revisions.isEmpty() ? Optional.empty() : Optional.of(revisions.getLast());
     }
 
-    /** Where a stack goes back to: the newest revision before the current one that settled. */
+    /** The default rollback target: the newest settled revision before the current revision. */
     public Optional<StackRevision> settledBefore() {
         return revisions.reversed().stream()
                 .skip(1)

@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
-/** Names one life of a stack: a stack removed and deployed again has a new id. */
+/** Identifies one instance of a stack. A stack that is removed and deployed again has a new ID. */
 public record StackId(String value) implements Comparable<StackId> {
     public StackId {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an id is not empty");
+            throw new IllegalArgumentException("an ID must not be empty");
         }
     }
 

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * One deployed shape of a whole stack. Numbers only grow; going back to 42 makes 44 that restores 42.
+ * One deployed version of a whole stack. Revision numbers only increase: a rollback from 43 to 42 creates revision 44.
  *
- * @param author the user who deployed, as the client said
- * @param gitRevision of the work tree that held the file
- * @param services short name to the spec that this revision runs
- * @param networks ids of the stack's networks; likewise secrets and configs
- * @param onFailure instead of what each service's update says; empty when the user did not say
- * @param rest present while its services are as before, since something runs before they change
+ * @param author the user who deployed, as reported by the client
+ * @param gitRevision the Git revision of the working tree that contained the compose file
+ * @param services the spec that this revision runs, by short service name
+ * @param networks the IDs of the stack's networks; likewise {@code secrets} and {@code configs}
+ * @param onFailure overrides each service's update failure action; empty if the user did not specify it
+ * @param rest present while the services are unchanged because pre-deploy commands must run first
  */
 public record StackRevision(
         long number,
@@ -31,10 +31,13 @@ public record StackRevision(
         Result result,
         Optional<OnFailure> onFailure,
         Optional<Rest> rest) {
-    /** How the services change when their time has come. {@code canary}: how much of each at first; empty for all. */
+    /**
+     * How the services are updated after the pre-deploy commands. {@code canary} is the canary size; empty to update
+     * all tasks.
+     */
     public record Rest(Optional<CanarySize> canary) {}
 
-    /** How the rollout of a revision ended, or that it goes on. */
+    /** The outcome of a revision's rollout, or ROLLING while it is in progress. */
     public enum Result {
         ROLLING,
         SETTLED,
@@ -43,13 +46,13 @@ public record StackRevision(
         SUPERSEDED
     }
 
-    /** What becomes of a rollout in which too many tasks of a service fail. */
+    /** The action taken when too many tasks of a service fail during a rollout. */
     public enum OnFailure {
-        /** The whole stack goes back to the newest revision that settled. */
+        /** Roll the whole stack back to the newest settled revision. */
         ROLLBACK,
-        /** The service stops where it is. */
+        /** Pause the service's update. */
         PAUSE,
-        /** The service goes on, failures or not. */
+        /** Continue the service's update despite failures. */
         KEEP
     }
 
@@ -60,7 +63,7 @@ public record StackRevision(
         configs = List.copyOf(configs);
     }
 
-    /** One that nothing runs before. */
+    /** Creates a revision without pre-deploy commands. */
     public StackRevision(
             long number,
             Instant at,
@@ -90,7 +93,7 @@ public record StackRevision(
                 Optional.empty());
     }
 
-    /** Whether its services wait for what runs before them. */
+    /** Whether the revision's services are waiting for pre-deploy commands. */
     public boolean waits() {
         return result == Result.ROLLING && rest.isPresent();
     }
@@ -129,7 +132,7 @@ public record StackRevision(
                 rest);
     }
 
-    /** With services that wait, or do not any more. */
+    /** Sets or clears the part of the deploy that waits for pre-deploy commands. */
     public StackRevision withRest(Optional<Rest> other) {
         return new StackRevision(
                 number,
@@ -147,7 +150,7 @@ public record StackRevision(
                 other);
     }
 
-    /** The revision after this one, which brings back an older one, as far as its services are still there. */
+    /** Creates the next revision, which restores an older revision for those of its services that still exist. */
     public StackRevision restoring(StackRevision older, Instant when, String why, SortedMap<String, SpecKey> restored) {
         return new StackRevision(
                 number + 1,

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of a task's container.
+ * The observed status of a task's container.
  *
- * @param at when the leader took the report in
- * @param message a few words on the phase, such as {@code preparing}
- * @param error why it ended or cannot go on, in full
- * @param exitCode of its main process, once that ended
- * @param container the engine's id
- * @param runningSince when the leader first learnt that it runs
- * @param hostPorts the ports of the node that the engine gave, for host-mode ports
- * @param halted its process has ended, and the engine does not answer to say how: it serves nobody, and may yet be called
- *     ended, or lost
- * @param warnings what the user should know of a task that runs all the same, such as a limit that the engine does not keep; at
- *     most {@link Limits#STATUS_WARNINGS}, each a sentence
+ * @param at when the leader processed the report
+ * @param message a short description of the phase, such as {@code preparing}
+ * @param error the full reason that the task ended or cannot proceed
+ * @param exitCode the exit code of the main process, once it has exited
+ * @param container the engine's container ID
+ * @param runningSince when the leader first learned that the task was running
+ * @param hostPorts the host ports that the engine assigned for host-mode ports
+ * @param halted whether the process has exited while the engine is unresponsive; the task serves no traffic and may
+ *     later be reported as ended or lost
+ * @param warnings problems that do not prevent the task from running, such as a limit that the engine does not enforce;
+ *     at most {@link Limits#STATUS_WARNINGS}, each a sentence
  */
 public record Status(
         Phase phase,
@@ -32,7 +32,7 @@ public record Status(
         List<String> warnings) {
     private static final int HOST_PORT_LENGTH = 10;
 
-    /** One port of the node that leads to the task. */
+    /** A host port that is mapped to the task. */
     public record HostPort(int target, int published, io.stackctl.spec.PortSpec.Protocol protocol) {}
 
     public Status {
@@ -42,7 +42,7 @@ public record Status(
                 : List.copyOf(warnings.subList(0, Limits.STATUS_WARNINGS));
     }
 
-    /** Without warnings. */
+    /** Creates a status without warnings. */
     public Status(
             Phase phase,
             Instant at,
@@ -56,7 +56,7 @@ public record Status(
         this(phase, at, message, error, exitCode, container, runningSince, hostPorts, halted, List.of());
     }
 
-    /** Of a container that the engine speaks for. */
+    /** Creates a status that is not {@code halted}. */
     public Status(
             Phase phase,
             Instant at,
@@ -74,7 +74,7 @@ public record Status(
                 phase, at, message, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
     }
 
-    /** About how long it is where it is written down. */
+    /** The approximate serialized length. */
     public int characters() {
         return message.length()
                 + error.map(String::length).orElse(0)
@@ -82,7 +82,7 @@ public record Status(
                 + warnings.stream().mapToInt(String::length).sum();
     }
 
-    /** What is known after a later report: it speaks for itself, but does not unsay the container or its start. */
+    /** Merges a later report. The report takes precedence, but does not clear the container ID or the start time. */
     Status then(Status report) {
         var since = runningSince.or(() -> report.phase == Phase.RUNNING ? Optional.of(report.at) : report.runningSince);
         return new Status(
@@ -102,17 +102,17 @@ public record Status(
         return new Status(phase, when, message, error, exitCode, container, runningSince, hostPorts, halted, warnings);
     }
 
-    /** The same, but that its process has ended while the engine does not answer. */
+    /** Returns a copy that records that the process has exited while the engine is unresponsive. */
     public Status halt() {
         return new Status(phase, at, message, error, exitCode, container, runningSince, hostPorts, true, warnings);
     }
 
-    /** The same knowledge of the container in a later phase. */
+    /** Returns a copy in a later phase, keeping the container details. */
     public Status moved(Phase later, Instant when, String words) {
         return new Status(later, when, words, error, exitCode, container, runningSince, hostPorts, false, warnings);
     }
 
-    /** The same, with these warnings and no others. */
+    /** Returns a copy with the warnings replaced. */
     public Status warning(List<String> texts) {
         return new Status(phase, at, message, error, exitCode, container, runningSince, hostPorts, halted, texts);
     }

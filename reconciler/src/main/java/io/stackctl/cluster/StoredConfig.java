@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * One version of one config.
+ * One version of a config.
  *
- * @param stack the owner; empty for a config made on its own
+ * @param stack the owner; empty for a config created outside a stack
  */
 public record StoredConfig(
         ConfigId id,
@@ -24,12 +24,12 @@ public record StoredConfig(
         labels = Immutable.sorted((Map<String, String>) labels);
     }
 
-    /** From now on a stack's. */
+    /** Returns a copy owned by the given stack. */
     public StoredConfig ownedBy(StackId owner) {
         return new StoredConfig(id, Optional.of(owner), name, version, labels, content, createdAt);
     }
 
-    /** The same content with other labels. */
+    /** Returns a copy with different labels. */
     public StoredConfig with(SortedMap<String, String> others) {
         return new StoredConfig(id, stack, name, version, others, content, createdAt);
     }

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * One version of one secret.
+ * One version of a secret.
  *
- * @param stack the owner; empty for a secret made on its own
- * @param sealed the content, encrypted with a key of the cluster and bound to the name
+ * @param stack the owner; empty for a secret created outside a stack
+ * @param sealed the content, encrypted with a cluster key and bound to the name
  */
 public record StoredSecret(
         SecretId id,
@@ -25,12 +25,12 @@ public record StoredSecret(
         labels = Immutable.sorted((Map<String, String>) labels);
     }
 
-    /** From now on a stack's. */
+    /** Returns a copy owned by the given stack. */
     public StoredSecret ownedBy(StackId owner) {
         return new StoredSecret(id, Optional.of(owner), name, version, labels, sealed, createdAt);
     }
 
-    /** The same content with other labels. */
+    /** Returns a copy with different labels. */
     public StoredSecret with(SortedMap<String, String> others) {
         return new StoredSecret(id, stack, name, version, others, sealed, createdAt);
     }

@@ -14,19 +14,18 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /*
- * A persistent balanced tree (AVL). A put or a removal copies the path from the root to the row, about 1.44 log2(n)
- * nodes, and shares the rest with the table before it. So a transaction over 100,000 tasks costs what it changes, and
- * an old state, held by a snapshot or a reader, stays whole for as long as somebody looks at it.
- *
- * Two tables that were not changed in between are the same object; callers use that to skip work.
+ * A persistent AVL tree. A put or removal copies the path from the root to the row, about 1.44 log2(n) nodes, and
+ * shares the rest with the previous table. The cost of a transaction therefore depends on what it changes, not on the
+ * table size, and an old state stays intact while a snapshot or reader holds it. An unchanged table is the same object,
+ * which callers use to skip work.
  */
 /**
- * An immutable map sorted by key. Iteration order is key order, so every replica and every test run sees the same.
+ * An immutable map sorted by key. Iteration is in key order, so it is identical on every replica and in every test run.
  *
- * @param <K> compared by its natural order, which must agree with equals
+ * @param <K> the key type, whose natural order must be consistent with equals
  */
 public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
-    /** Compared by identity: two trees that share a row share all below it. */
+    /** Compared by identity: two trees that share a row share its whole subtree. */
     private static final class Row<K, V> {
         final K key;
         final V value;
@@ -82,13 +81,13 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         return get(key).isPresent();
     }
 
-    /** This table with the row put; the same table if it holds that very object already. */
+    /** Returns a table with the row added or replaced, or this table if it already holds the identical object. */
     public Table<K, V> with(K key, V value) {
         var next = put(root, key, Objects.requireNonNull(value));
         return next == root ? this : new Table<>(next);
     }
 
-    /** This table without the row; the same table if there is none. */
+    /** Returns a table without the row, or this table if the key is absent. */
     public Table<K, V> without(K key) {
         var next = remove(root, key);
         if (next == root) {
@@ -118,8 +117,8 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
     }
 
     /**
-     * Tells what leads from this table to another: rows to put, and keys to remove, in key order. What both tables share is
-     * passed over, so it costs about as much as the changes between them.
+     * Reports the differences from this table to another, in key order: rows to put and keys to remove. Shared subtrees
+     * are skipped, so the cost is roughly proportional to the number of changes.
      */
     public void forEachChange(Table<K, V> after, BiConsumer<K, V> put, Consumer<K> removed) {
         var old = new Walk<>(root);
@@ -147,7 +146,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         now.rest(put);
     }
 
-    /** What is left of a table, from the lowest key on: trees that nobody has looked into, and single rows. */
+    /** The unvisited part of a table, lowest key first, as unexpanded subtrees and single rows. */
     private static final class Walk<K, V> {
         private record Part<K, V>(Row<K, V> row, boolean tree) {}
 
@@ -179,12 +178,12 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
             return parts.getLast().tree ? row().height : 0;
         }
 
-        @SuppressWarnings("ReferenceEquality") // Two trees that share a row share all below it.
+        @SuppressWarnings("ReferenceEquality") // Two trees that share a row share its whole subtree.
         boolean shares(Walk<K, V> other) {
             return parts.getLast().tree && other.parts.getLast().tree && row() == other.row();
         }
 
-        /** Looks into the tree that comes next, if it is one and at least that high. */
+        /** Expands the next part if it is a subtree of at least the given height. */
         boolean open(int height) {
             var next = parts.getLast();
             if (!next.tree || next.row.height < height) {
@@ -217,7 +216,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // Cheap and right: an equal but other object is put again.
+    @SuppressWarnings("ReferenceEquality") // Identity comparison is cheap and safe: an equal but distinct object is simply stored again.
     private static <K extends Comparable<K>, V> @Nullable Row<K, V> put(@Nullable Row<K, V> row, K key, V value) {
         if (row == null) {
             return new Row<>(key, value, 1, 1, null, null);
@@ -305,7 +304,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         return row == null ? 0 : row.size;
     }
 
-    /** Walks in key order with a stack of the rows whose right side is still to come. */
+    /** Iterates in key order, using a stack of the rows whose right subtree is still unvisited. */
     private static final class Rows<K, V> implements Iterator<V> {
         private final List<Row<K, V>> stack = new ArrayList<>();
 
@@ -343,7 +342,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         return other instanceof Table<?, ?> that && same(root, that.root);
     }
 
-    /** Trees that begin with the same key have the same keys on each side of it, so what they share is passed over. */
+    /** Equal trees with the same root key have the same keys on each side, so shared subtrees can be skipped. */
     @SuppressWarnings("ReferenceEquality")
     private static boolean same(@Nullable Row<?, ?> one, @Nullable Row<?, ?> other) {
         if (one == other) {

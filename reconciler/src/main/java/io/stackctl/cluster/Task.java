@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One attempt to fill one slot. It never runs twice; a new attempt is a new task.
+ * One attempt to fill one slot. A task never runs twice; each new attempt is a new task.
  *
- * @param version of the service's spec that it runs
- * @param node where it was placed; empty until then
- * @param after the task that must have ended before this one may start
- * @param notBefore the earliest start, for a delay between attempts
- * @param addresses one for each network of the spec, once they are given
- * @param waiting why it is not placed yet or may not start, for the user; empty when nothing holds it up
- * @param placed the revision in which it came to its node: nodes that follow it send traffic there; {@link Revision#ZERO} when
- *     that matters to no other node
- * @param moving it is to be replaced on a node with fewer tasks, as somebody asked
+ * @param version the version of the service's spec that it runs
+ * @param node the node that it was assigned to; empty until it is scheduled
+ * @param after the task that must end before this task may start
+ * @param notBefore the earliest start time, which implements the restart delay
+ * @param addresses one address for each network in the spec, once allocated
+ * @param waiting the user-facing reason that it is not scheduled or cannot start; empty if nothing blocks it
+ * @param placed the revision that assigned it to its node, from which other nodes route its traffic there; {@link
+ *     Revision#ZERO} if no other node is affected
+ * @param moving whether a requested rebalance is to replace it on a node with fewer tasks
  */
 public record Task(
         TaskKey key,
@@ -38,7 +38,7 @@ public record Task(
         addresses = List.copyOf(addresses);
     }
 
-    /** One that stays where it is. */
+    /** Creates a task that is not being rebalanced. */
     public Task(
             TaskKey key,
             SpecVersion version,
@@ -60,7 +60,7 @@ public record Task(
                 addresses, waiting, placed, false);
     }
 
-    /** One that no other node has to know of. */
+    /** Creates a task whose placement affects no other node. */
     public Task(
             TaskKey key,
             SpecVersion version,
@@ -110,17 +110,22 @@ public record Task(
         return status.phase();
     }
 
-    /** Managers still want it to run, or to have run. */
+    /** Whether the managers still want the task to run or to complete. */
     public boolean wanted() {
         return desired.compareTo(Desired.COMPLETE) <= 0;
     }
 
-    /** Wanted, and not on the way out: the task, or one of two during a replacement, that fills the slot. */
+    /**
+     * Whether the task is wanted and not being taken out of service. Such a task fills its slot; a slot can have two
+     * during a replacement.
+     */
     public boolean staying() {
         return wanted() && !going();
     }
 
-    /** It was taken out of the load balancers for good, and will be stopped when no traffic reaches it any more. */
+    /**
+     * Whether the task was permanently removed from the load balancers and will be stopped once no traffic reaches it.
+     */
     public boolean going() {
         return switch (serving) {
             case Serving.Leaving _, Serving.Draining _ -> true;
@@ -128,12 +133,14 @@ public record Task(
         };
     }
 
-    /** It has not ended. */
+    /** Whether the task has not ended yet. */
     public boolean alive() {
         return !status.phase().terminal();
     }
 
-    /** It waits for its turn in a timetable: the run before it ended well, and the next is due after the delay. */
+    /**
+     * Whether the task is waiting for its next periodic run: the previous run succeeded, and the delay has not elapsed.
+     */
     public boolean rests(Instant now) {
         return desired == Desired.READY
                 && alive()
@@ -148,12 +155,15 @@ public record Task(
                 addresses, waiting, placed, moving);
     }
 
-    /** Placed on a node; nothing holds it up any more. */
+    /** Assigns the task to a node and clears its waiting reason. */
     public Task on(NodeId chosen, Instant at) {
         return on(chosen, at, Revision.ZERO);
     }
 
-    /** Placed on a node in that revision, which other nodes have to follow before it can be reached from there. */
+    /**
+     * Assigns the task to a node at the given revision. Other nodes must apply that revision before they can reach the
+     * task.
+     */
     public Task on(NodeId chosen, Instant at, Revision revision) {
         return new Task(
                 key,
@@ -181,8 +191,8 @@ public record Task(
     }
 
     /**
-     * This task after a report of its agent; empty when the report tells nothing new: it came late, or twice, or the task
-     * has ended already. {@code report.at()} is the leader's time of hearing it.
+     * Applies an agent's status report. Returns empty if the report changes nothing because it is late, is a duplicate,
+     * or the task has already ended. {@code report.at()} is the time at which the leader received it.
      */
     public Optional<Task> hearing(Status report) {
         if (!alive() || report.phase().compareTo(status.phase()) < 0) {
@@ -192,7 +202,7 @@ public record Task(
         return heard.equals(status.at(heard.at())) ? Optional.empty() : Optional.of(reporting(heard));
     }
 
-    /** It may start only when its forerunner has ended. */
+    /** Returns a copy that may start only after the given predecessor has ended. */
     public Task following(TaskId forerunner) {
         return new Task(
                 key,
@@ -213,7 +223,7 @@ public record Task(
                 moving);
     }
 
-    /** Its start is due from then on, and not before. */
+    /** Returns a copy with the given earliest start time. */
     public Task dueFrom(Instant when) {
         return new Task(
                 key, version, slot, node, desired, status, serving, born, createdAt, after, when, attempts, addresses,
@@ -238,7 +248,7 @@ public record Task(
                 addresses, why, placed, moving);
     }
 
-    /** To be replaced elsewhere. */
+    /** Marks the task to be replaced on another node. */
     public Task leavingForBalance() {
         return new Task(
                 key, version, slot, node, desired, status, serving, born, createdAt, after, notBefore, attempts,

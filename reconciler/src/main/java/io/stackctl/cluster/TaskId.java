@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
-/** Names one attempt to fill one slot. */
+/** Identifies a task. */
 public record TaskId(String value) implements Comparable<TaskId> {
     public TaskId {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("an id is not empty");
+            throw new IllegalArgumentException("an ID must not be empty");
         }
     }
 

@@ -1,6 +1,6 @@
 package io.stackctl.cluster;
 
-/** Finds one task. The tasks of a service lie together. */
+/** Identifies a task by service and task ID, so that the tasks of a service sort together. */
 public record TaskKey(ServiceId service, TaskId task) implements Comparable<TaskKey> {
     @Override
     public int compareTo(TaskKey other) {

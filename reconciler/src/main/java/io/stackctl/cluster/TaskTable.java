@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All tasks, grouped by service. The tasks of a service that no transaction touched are the same object as before, so a
- * reader sees in one comparison that it has nothing to do for that service.
+ * All tasks, grouped by service. A service's task table stays the same object until a transaction changes it, so a
+ * reader can skip an unchanged service with one identity comparison.
  */
 public record TaskTable(Table<ServiceId, Table<TaskId, Task>> byService) {
     public static final TaskTable EMPTY = new TaskTable(Table.empty());
@@ -14,17 +14,17 @@ public record TaskTable(Table<ServiceId, Table<TaskId, Task>> byService) {
         return of(key.service()).get(key.task());
     }
 
-    /** Tasks of one service, in the order of their ids. */
+    /** The tasks of one service, in ID order. */
     public Table<TaskId, Task> of(ServiceId service) {
         return byService.get(service).orElse(Table.empty());
     }
 
-    /** Every task, service by service. */
+    /** All tasks, ordered by service. */
     public Stream<Task> values() {
         return byService.values().flatMap(Table::values);
     }
 
-    /** Walks all services once. */
+    /** Counts the tasks by iterating over all services. */
     public int size() {
         return byService.values().mapToInt(Table::size).sum();
     }

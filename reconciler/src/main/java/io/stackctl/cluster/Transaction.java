@@ -4,12 +4,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What one turn of the leader adds to the log: all of it, or none of it.
+ * The changes that one iteration of the leader's control loop appends atomically to the Raft log.
  *
- * @param basedOn the revision that the changes were computed from; on any other they are stale and do nothing
- * @param at the leader's time, never before that of an earlier transaction
- * @param reason for the log line
- * @param answers the requests that this transaction carries out
+ * @param basedOn the revision that the changes were computed from; on any other revision they are stale and have no
+ *     effect
+ * @param at the leader's time, never earlier than that of a previous transaction
+ * @param reason a description for the daemon's log
+ * @param answers the requests that this transaction executes
  */
 public record Transaction(Revision basedOn, Instant at, String reason, List<RequestId> answers, List<Change> changes) {
     public Transaction {

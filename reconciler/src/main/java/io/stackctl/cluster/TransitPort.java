@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The number of one published port between nodes. It is not the port itself: two services may publish one port on two addresses
- * of a machine, and their tasks share nodes.
+ * The port number that nodes use to forward traffic for one published port to each other. It differs from the published
+ * port because two services can publish the same port on different host addresses while their tasks share nodes.
  *
- * @param number where a node takes what others pass on for the port; no other port of the cluster has it
+ * @param number the port on which a node accepts the forwarded traffic; unique in the cluster
  */
 public record TransitPort(int number, int published, PortSpec.Protocol protocol, Optional<String> hostAddress) {
     public static final int FIRST = 1024;
@@ -28,7 +28,7 @@ public record TransitPort(int number, int published, PortSpec.Protocol protocol,
                 .findFirst();
     }
 
-    /** Whether it is the number of that port, wherever in the container that leads. */
+    /** Whether this number belongs to the given published port, regardless of its target port. */
     public boolean of(PortSpec port) {
         return port.published().equals(Optional.of(published))
                 && port.protocol() == protocol

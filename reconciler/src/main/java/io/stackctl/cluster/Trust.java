@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the nodes of a cluster know each other by: the root of their certificates, and the secrets of the join tokens.
+ * The cluster's trust configuration: its certificate authority (CA) and the secrets of the join tokens.
  *
- * @param root certificate of the root as PEM; every node trusts it, and join tokens carry its digest
- * @param rootKey the root's private key as PKCS #8; empty when certificates are signed outside of the cluster
- * @param certificateLife how long a node's certificate holds; at least an hour
- * @param workerSecret what whoever joins as a worker must know, in the characters of the token
- * @param managerSecret the same for managers
- * @param externals who signs certificates outside of the cluster; asked before the root's key is used
- * @param unlockKey without which no manager reads its disk after a restart, sealed like a secret; empty when each keeps its
- *     own key beside its data
- * @param clients certificates of operators that hold; one that is not among them opens nothing
+ * @param root the root certificate as PEM; every node trusts it, and join tokens contain its digest
+ * @param rootKey the root's private key as PKCS #8; empty if an external CA signs certificates
+ * @param certificateLife the validity period of node certificates; at least one hour
+ * @param workerSecret the secret required to join as a worker, encoded as in the token
+ * @param managerSecret the secret required to join as a manager
+ * @param externals the external CAs, which are tried before the root key is used
+ * @param unlockKey the key that a manager needs to read its data after a restart, encrypted like a secret; empty if
+ *     each manager stores its key next to its data
+ * @param clients the valid client certificates; any other client certificate is rejected
  */
 public record Trust(
         String root,
@@ -28,7 +28,7 @@ public record Trust(
         List<External> externals,
         Optional<Bytes> unlockKey,
         List<Client> clients) {
-    /** Docker's. */
+    /** Docker's default. */
     public static final Duration CERTIFICATE_LIFE = Duration.ofDays(90);
 
     public static final Duration CERTIFICATE_LIFE_LEAST = Duration.ofHours(1);
@@ -39,23 +39,24 @@ public record Trust(
     }
 
     /**
-     * A certificate with which an operator's tool speaks to managers over the network.
+     * A client certificate, which the CLI uses to connect to managers over the network.
      *
-     * @param name what people call it; several may have one name
-     * @param root digest of the root that it leads to, in hex: it ends with that root
+     * @param name a display name, not necessarily unique
+     * @param root the hex digest of the root certificate that it chains to; it becomes invalid when that root is
+     *     replaced
      */
     public record Client(ClientId id, String name, Instant issuedAt, Instant expires, String root) {}
 
-    /** Signs by the protocol of cfssl. {@code root}: whose certificates it makes, as PEM. */
+    /** An external CA that uses the CFSSL protocol. {@code root} is the root certificate that it signs for, as PEM. */
     public record External(String url, String root) {}
 
     /**
-     * A root that takes the place of the present one. Until all nodes have certificates of it they trust the old root,
-     * which vouches for the new one.
+     * A root certificate rotation in progress. Until every node has a certificate from the new root, nodes keep
+     * trusting the old root, which cross-signs the new root.
      *
-     * @param root certificate of the new root as PEM
-     * @param crossSigned the new root's key in a certificate of the old root, as PEM
-     * @param renewed nodes that have a certificate of the new root and believe it, in their order
+     * @param root the new root certificate as PEM
+     * @param crossSigned a certificate for the new root's key, signed by the old root, as PEM
+     * @param renewed the nodes that trust the new root and have a certificate from it, sorted
      */
     public record Rotation(
             String root, Optional<Bytes> rootKey, String crossSigned, Instant startedAt, List<NodeId> renewed) {
@@ -68,17 +69,17 @@ public record Trust(
         }
     }
 
-    /** The root that certificates are made of now. */
+    /** The root certificate that currently issues certificates. */
     public String issuingRoot() {
         return rotation.map(Rotation::root).orElse(root);
     }
 
-    /** What nodes believe: the root, and while another takes its place both. */
+    /** The root certificates that nodes trust: the current root and, during a rotation, the new root. */
     public String believed() {
         return root + rotation.map(Rotation::root).orElse("");
     }
 
-    /** What a node that joins with the secret becomes. */
+    /** The secret required to join with the given role. */
     public Bytes secret(Node.Role role) {
         return switch (role) {
             case WORKER -> workerSecret;
@@ -111,7 +112,7 @@ public record Trust(
                 root, rootKey, certificateLife, workerSecret, managerSecret, rotation, externals, key, clients);
     }
 
-    /** Empty when its certificate was revoked, or is of another cluster. */
+    /** Returns empty if the certificate was revoked or belongs to another cluster. */
     public Optional<Client> client(ClientId id) {
         return clients.stream().filter(client -> client.id.equals(id)).findFirst();
     }
@@ -121,17 +122,17 @@ public record Trust(
                 root, rootKey, certificateLife, workerSecret, managerSecret, rotation, externals, unlockKey, others);
     }
 
-    /** With another root on its way, or none. */
+    /** Sets or clears the rotation in progress. */
     public Trust with(Optional<Rotation> next) {
         return new Trust(
                 root, rootKey, certificateLife, workerSecret, managerSecret, next, externals, unlockKey, clients);
     }
 
     /**
-     * The new root in the place of the old one. With it goes the digest in the join tokens, so they get new secrets too; and
-     * the certificates of operators that the old root made.
+     * Completes a rotation. The join tokens contain the root's digest, so they also get new secrets. Client
+     * certificates issued by the old root are dropped.
      *
-     * @param digest of the new root, in hex
+     * @param digest the hex digest of the new root
      */
     public Trust rotated(Rotation done, String digest, Bytes newWorkerSecret, Bytes newManagerSecret) {
         return new Trust(

@@ -1,39 +1,40 @@
 package io.stackctl.cluster;
 
 /**
- * How the packets of one network travel between nodes.
+ * The VXLAN settings that carry one network's traffic between nodes.
  *
- * @param id tells them from those of other networks. From {@link #FIRST} on they are ours; Docker's own swarm mode, which may run
- *     on the same machines, gives lower ones
- * @param mtu of the network's interfaces: what the smallest way between nodes took when the network was made
- * @param encrypted nodes send them to each other inside WireGuard alone, or not at all. Decided when the network is joined: its
- *     containers have their MTU from then on
+ * @param id the VXLAN ID. stackctl uses IDs from {@link #FIRST} up; swarm mode, which may run on the same hosts, uses
+ *     lower IDs
+ * @param mtu the MTU of the network's interfaces, derived from the smallest MTU between nodes when the network was
+ *     created
+ * @param encrypted whether nodes exchange the traffic only through WireGuard. Fixed when the VXLAN is allocated,
+ *     because it determines the containers' MTU
  */
 public record Vxlan(int id, int mtu, boolean encrypted) {
     public static final int FIRST = 0x80_0000;
 
     public static final int LAST = 0xFF_FFFE;
 
-    /** Of what nodes pass on to each other, which belongs to no network. */
+    /** The VXLAN ID for routing mesh traffic that nodes forward to each other, which belongs to no network. */
     public static final int TRANSIT = 0xFF_FFFF;
 
-    /** What a packet grows by on its way between nodes. */
+    /** The bytes that VXLAN encapsulation adds to a packet. */
     public static final int OVERHEAD = 50;
 
-    /** What WireGuard adds to that. */
+    /** The bytes that WireGuard adds on top of VXLAN. */
     public static final int WIREGUARD_OVERHEAD = 60;
 
-    /** The least that IPv4 wants of every way; what is less is sent in pieces. */
+    /** The minimum IPv4 MTU. Packets are fragmented on a network path with a smaller MTU. */
     public static final int LEAST_MTU = 576;
 
-    /** Readable between nodes. */
+    /** Creates an unencrypted VXLAN. */
     public Vxlan(int id, int mtu) {
         this(id, mtu, false);
     }
 
     public Vxlan {
         if (id < FIRST || id > LAST) {
-            throw new IllegalArgumentException("a VXLAN id of ours is between " + FIRST + " and " + LAST);
+            throw new IllegalArgumentException("a VXLAN ID must be between " + FIRST + " and " + LAST);
         }
     }
 }

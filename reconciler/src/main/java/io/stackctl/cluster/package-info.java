@@ -1,4 +1,6 @@
-/** What the cluster knows: one immutable {@link io.stackctl.cluster.ClusterState}, changed only by applying transactions. */
+/**
+ * The cluster state: one immutable {@link io.stackctl.cluster.ClusterState} that changes only by applying transactions.
+ */
 @NullMarked
 package io.stackctl.cluster;
 

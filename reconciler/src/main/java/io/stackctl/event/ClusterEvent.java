@@ -4,12 +4,12 @@ import io.stackctl.cluster.Revision;
 import java.time.Instant;
 
 /**
- * One thing that happened. Every manager makes the same events of the same log.
+ * A cluster event. Every manager derives the same events from the same Raft log.
  *
- * @param revision that it is part of; {@code ordinal}: its place among the events of that revision
- * @param action a word for what happened, such as {@code deploy} or {@code failed}
- * @param stack empty for what belongs to none; likewise {@code service} and {@code node}, which is a host name
- * @param message who and why, as far as that is known
+ * @param revision the revision that produced it; {@code ordinal} is its position among the events of that revision
+ * @param action what happened, such as {@code deploy} or {@code failed}
+ * @param stack empty if the event concerns no stack; likewise {@code service} and {@code node}, which is a hostname
+ * @param message who caused the event and why, if known
  */
 public record ClusterEvent(
         Revision revision,
@@ -23,7 +23,7 @@ public record ClusterEvent(
         String service,
         String node,
         String message) {
-    /** What it happened to. */
+    /** The type of object that the event concerns. */
     public enum Kind {
         STACK,
         SERVICE,
@@ -34,7 +34,7 @@ public record ClusterEvent(
         CONFIG
     }
 
-    /** Whether it came after the event with that revision and place. */
+    /** Whether this event comes after the event with the given revision and ordinal. */
     public boolean isAfter(long otherRevision, int otherOrdinal) {
         return revision.value() > otherRevision || (revision.value() == otherRevision && ordinal > otherOrdinal);
     }

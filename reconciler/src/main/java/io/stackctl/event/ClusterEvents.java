@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Tells what a transaction did, in words for people: each object that it changed is compared with what it was. */
+/** Derives human-readable events from a transaction by comparing each changed object with its previous state. */
 public final class ClusterEvents {
     private final ClusterState before;
     private final ClusterState after;
@@ -87,12 +87,12 @@ public final class ClusterEvents {
                     Change.RemoveLogins _,
                     Change.PutAnswer _,
                     Change.RemoveAnswers _ -> {
-                // Parts of what is told otherwise, or nothing that anybody follows.
+                // These changes are covered by other events or are of no interest to users.
             }
         }
     }
 
-    /** Whether the object was not looked at yet: a turn of the leader may put one several times. */
+    /** Whether the object has not been examined yet. A transaction may write the same object several times. */
     private boolean first(String type, String id) {
         return compared.add(type + " " + id);
     }
@@ -120,7 +120,7 @@ public final class ClusterEvents {
                 message));
     }
 
-    /** To whom else it matters; empty texts for nobody. */
+    /** The stack, service and node that an event relates to. Each is an empty string if it does not apply. */
     record Place(String stack, String service, String node) {
         static final Place NONE = new Place("", "", "");
     }
@@ -184,10 +184,10 @@ public final class ClusterEvents {
         }
         var old = was.get();
         if (old.status().state() != node.status().state()) {
-            tell(node, word(node.status().state()), node.status().message());
+            tell(node, word(node.status().state()), Lag.statusMessage(node));
         } else if (Lag.of(old) != Lag.of(node)) {
-            var said = node.status().message();
-            tell(node, "update", said.isEmpty() ? "no longer behind" : said);
+            var said = Lag.statusMessage(node);
+            tell(node, "update", said.isEmpty() ? "back in sync" : said);
         }
         if (old.role() != node.role()) {
             tell(node, "update", "role " + word(old.role()) + " -> " + word(node.role()));
@@ -205,7 +205,7 @@ public final class ClusterEvents {
         add(Kind.NODE, action, node.id().value(), name, new Place("", "", name), message);
     }
 
-    /** The owner's name; empty for a service made on its own. */
+    /** The name of the service's stack; empty for a standalone service. */
     static String stackOf(ClusterState state, Service service) {
         return service.stack()
                 .flatMap(id -> state.stacks().get(id))

@@ -10,7 +10,7 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 
-/** What became of a service and of its rollouts. */
+/** Derives the events of a service and its rollouts. */
 final class ServiceEvents {
     private ServiceEvents() {}
 
@@ -57,7 +57,7 @@ final class ServiceEvents {
         }
     }
 
-    /** What people look for first; the rest is in the diff of the stack's revisions. */
+    /** Summarizes image and replica changes. The diff of the stack's revisions shows the rest. */
     private static String changes(ServiceSpec before, ServiceSpec after) {
         var changes = new ArrayList<String>();
         var image = before.container().image();

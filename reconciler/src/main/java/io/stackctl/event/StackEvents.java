@@ -6,7 +6,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.event.ClusterEvent.Kind;
 import io.stackctl.event.ClusterEvents.Place;
 
-/** Deploys, and how they ended. */
+/** Derives the events of a stack: deploys and their outcomes. */
 final class StackEvents {
     private StackEvents() {}
 
@@ -14,7 +14,7 @@ final class StackEvents {
         var was = events.before().stacks().get(id);
         var is = events.after().stacks().get(id);
         if (is.isEmpty()) {
-            was.ifPresent(gone -> tell(events, gone, "remove", "with all that was in it"));
+            was.ifPresent(gone -> tell(events, gone, "remove", "including all of its resources"));
             return;
         }
         var stack = is.get();
@@ -27,7 +27,7 @@ final class StackEvents {
         var revision = stack.current().get();
         var old = was.flatMap(Stack::current).filter(before -> before.number() == revision.number());
         if (old.isEmpty()) {
-            // A failure and the revision that undoes it are one transaction.
+            // A failure and the revision that rolls it back arrive in one transaction.
             was.flatMap(Stack::current)
                     .filter(before -> before.result() != StackRevision.Result.FAILED)
                     .filter(before -> stack.revisions().stream()
@@ -47,11 +47,7 @@ final class StackEvents {
     }
 
     private static String deployed(StackRevision revision) {
-        return "revision " + revision.number()
-                + revision.restores().map(older -> ", back to " + older).orElse("")
-                + (revision.author().isEmpty() ? "" : ", by " + revision.author())
-                + revision.gitRevision().map(commit -> ", git " + commit).orElse("")
-                + (revision.message().isEmpty() ? "" : ": " + revision.message());
+        return "revision " + revision.number() + revision.restores().map(older -> ", rollback to " + older).orElse("") + (revision.author().isEmpty() ? "" : ", by " + revision.author()) + revision.gitRevision().map(commit -> ", git " + commit).orElse("") + (revision.message().isEmpty() ? "" : ": " + revision.message());
     }
 
     private static void tell(ClusterEvents events, Stack stack, String action, String message) {

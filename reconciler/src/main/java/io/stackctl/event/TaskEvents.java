@@ -6,7 +6,7 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.event.ClusterEvent.Kind;
 import io.stackctl.event.ClusterEvents.Place;
 
-/** Tasks that run, and that have ended. The steps between are in {@code ps}. */
+/** Derives events for tasks that start running or end. {@code ps} shows the intermediate states. */
 final class TaskEvents {
     private TaskEvents() {}
 
@@ -23,7 +23,7 @@ final class TaskEvents {
         tell(events, task, ClusterEvents.word(task.phase()), message(task, node));
     }
 
-    /** By somebody, and not by what its service does. */
+    /** Records that a user accessed the task's container. */
     static void used(ClusterEvents events, TaskKey key, String use, String user) {
         events.after().tasks().get(key).ifPresent(task -> tell(events, task, use, user));
     }

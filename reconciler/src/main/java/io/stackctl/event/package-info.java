@@ -1,4 +1,4 @@
-/** What happened to the cluster, told from its transactions. Start reading at {@link io.stackctl.event.ClusterEvents}. */
+/** Derives cluster events from transactions. Start at {@link io.stackctl.event.ClusterEvents}. */
 @NullMarked
 package io.stackctl.event;
 

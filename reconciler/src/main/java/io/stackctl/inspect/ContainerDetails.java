@@ -10,7 +10,7 @@ import io.stackctl.spec.Privileges;
 import io.stackctl.template.Value;
 import java.util.Optional;
 
-/** What a task runs, in the shape of the Engine API. */
+/** Renders a container spec in Engine API format. */
 public final class ContainerDetails {
     private ContainerDetails() {}
 

@@ -8,11 +8,11 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A secret or a config. What a secret holds is never part of it. */
+/** Renders a secret or config in Engine API format. A secret's content is never included. */
 public final class ContentDetails {
     private ContentDetails() {}
 
-    /** {@code content}: of a config. */
+    /** {@code content} is present only for a config. */
     public static Fields of(
             String id,
             String name,

@@ -2,10 +2,10 @@ package io.stackctl.inspect;
 
 import java.util.function.Function;
 
-/** Whether a spec is shown with the values that nobody chose. */
+/** Whether a rendered spec includes default values. */
 public enum DefaultValues {
     SHOWN,
-    /** As a swarm sends specs, unless it is asked for the defaults: lists are a third shorter, and a missing value means its default. */
+    /** Omits defaults, as swarm mode does unless they are requested. This makes lists a third shorter. */
     LEFT_OUT;
 
     <T> Fields object(Fields fields, String name, T value, T usual, Function<T, Fields> object) {

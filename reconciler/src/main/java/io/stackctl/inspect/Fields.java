@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Puts an object of the Engine API's shape together; what is empty is left out, as the engine does. */
+/** Builds an object in Engine API format. Empty values are omitted, as the engine does. */
 public final class Fields {
     private final LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
 
-    /** An object without any. */
+    /** Creates an empty object. */
     public Fields() {}
 
     public Fields put(String name, Value value) {

@@ -8,11 +8,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A network in the two shapes of the Engine API: by itself, and as a part of each task on it.
+ * A network in the two formats of the Engine API: as a top-level object, and embedded in each attached task.
  *
- * @param options of its driver, with what the cluster added
+ * @param options the driver options, including those that the cluster added
  * @param addresses empty until it has a subnet
- * @param ipv6 those of IPv6; empty when it has none
+ * @param ipv6 the IPv6 addresses; empty if it has none
  */
 public record InspectedNetwork(
         String id,
@@ -26,7 +26,7 @@ public record InspectedNetwork(
         boolean ingress,
         Optional<Addresses> addresses,
         Optional<Addresses> ipv6) {
-    /** One with IPv4 addresses alone. */
+    /** Creates an IPv4-only network. */
     public InspectedNetwork(
             String id,
             String name,
@@ -41,14 +41,14 @@ public record InspectedNetwork(
         this(id, name, createdAt, driver, options, labels, internal, attachable, ingress, addresses, Optional.empty());
     }
 
-    /** {@code range}: of the subnet, from which tasks get their addresses; empty: all of it. */
+    /** {@code range} is the part of the subnet from which tasks get addresses; empty for the whole subnet. */
     public record Addresses(String subnet, String range, String gateway) {
         private Fields fields(String rangeName) {
             return new Fields().text("Subnet", subnet).text(rangeName, range).text("Gateway", gateway);
         }
     }
 
-    /** By itself, without containers. */
+    /** The top-level format, without containers. */
     public Fields alone() {
         return new Fields()
                 .put("Name", Value.of(name))
@@ -74,12 +74,12 @@ public record InspectedNetwork(
                 .put("Labels", Value.of(labels));
     }
 
-    /** As a task tells of it. */
+    /** The format that is embedded in a task. */
     public Fields attached() {
         var pools = new Fields()
                 .object("Driver", new Fields().text("Name", "default"))
                 .put("Configs", pools("Range"));
-        // Its number is the cluster's to give, and no part of what was asked for.
+        // The cluster allocates the VXLAN ID, so it is not part of the spec.
         var asked = new TreeMap<>(options);
         asked.remove(NetworkDetails.NUMBERS);
         return new Fields()
@@ -107,7 +107,7 @@ public record InspectedNetwork(
         return new Fields().text("Name", driver).pairs("Options", itsOptions);
     }
 
-    /** {@code rangeName}: the two shapes have different names for it. */
+    /** {@code rangeName} is the name of the range field, which differs between the two formats. */
     private Value pools(String rangeName) {
         return new Value.Items(Stream.concat(addresses.stream(), ipv6.stream())
                 .map(given -> (Value) given.fields(rangeName).value())

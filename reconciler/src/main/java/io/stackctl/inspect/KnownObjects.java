@@ -5,9 +5,9 @@ import io.stackctl.cluster.NetworkId;
 import io.stackctl.spec.FileReference;
 import java.util.Optional;
 
-/** What is known of the objects that another one names. The Engine API tells their ids, where ours has names. */
+/** Looks up the objects that a spec references. Specs use names where the Engine API uses IDs. */
 public interface KnownObjects {
-    /** Nothing is: names stay names. */
+    /** Resolves nothing, so names are rendered as they are. */
     KnownObjects NONE = new KnownObjects() {
         @Override
         public Optional<Network> network(String name) {
@@ -34,9 +34,9 @@ public interface KnownObjects {
 
     Optional<Network> network(NetworkId id);
 
-    /** The id of the secret that the file holds. */
+    /** The ID of the referenced secret. */
     Optional<String> secret(FileReference file);
 
-    /** The id of the config that the file holds. */
+    /** The ID of the referenced config. */
     Optional<String> config(FileReference file);
 }

@@ -7,7 +7,7 @@ import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Subnet;
 import java.util.TreeMap;
 
-/** A network of the cluster's state, by itself and as a part of the tasks on it. */
+/** Renders a network in Engine API format, as a top-level object or embedded in a task. */
 public final class NetworkDetails {
     static final String NUMBERS = "com.docker.network.driver.overlay.vxlanid_list";
 

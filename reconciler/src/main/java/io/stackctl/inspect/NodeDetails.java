@@ -1,23 +1,24 @@
 package io.stackctl.inspect;
 
 import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.template.Value;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A machine of the cluster. */
+/** Renders a node in Engine API format. */
 public final class NodeDetails {
     private NodeDetails() {}
 
-    /** What the others say of a manager. */
+    /** A manager's status as seen by the other managers. */
     public record ManagerStatus(boolean leader, boolean reachable) {}
 
     /**
-     * One node.
+     * Renders one node.
      *
      * @param manager absent for workers
-     * @param trust what its certificate leads to; absent where nobody asks
+     * @param trust the root certificate that the node's certificate chains to; absent if not requested
      */
     public static Fields of(Node node, Optional<ManagerStatus> manager, Optional<Fields> trust) {
         var fields = new Fields()
@@ -35,7 +36,7 @@ public final class NodeDetails {
                         "Status",
                         new Fields()
                                 .text("State", lower(node.status().state()))
-                                .text("Message", node.status().message())
+                                .text("Message", Lag.statusMessage(node))
                                 .put("Addr", Value.of(host(node.status().address()))));
         manager.ifPresent(seen -> fields.object(
                 "ManagerStatus",
@@ -77,7 +78,7 @@ public final class NodeDetails {
                 .object("Engine", engine);
         trust.ifPresent(root -> fields.object("TLSInfo", root));
         if (trust.isEmpty()) {
-            // For people: tools for Docker know no such field.
+            // Only for the CLI's output: Docker's tools do not know this field.
             fields.text("PublishedPorts", description.dataPath().map(DataPath::ports));
         }
         return fields;
@@ -91,7 +92,7 @@ public final class NodeDetails {
                 .value();
     }
 
-    /** Of HOST:PORT; an IPv6 address without its brackets. */
+    /** The host part of HOST:PORT. An IPv6 address is returned without brackets. */
     public static String host(String address) {
         int colon = address.lastIndexOf(':');
         var host = colon < 0 || address.endsWith("]") ? address : address.substring(0, colon);

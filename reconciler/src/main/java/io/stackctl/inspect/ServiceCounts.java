@@ -10,20 +10,20 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * How many tasks of a service there are and should be.
+ * The actual and desired task counts of a service.
  *
- * @param running on nodes that are up
- * @param wanted to run now: of a job those that are still to be done, as far as they may run at once
- * @param completed of the present spec; 0 for services that are no jobs
+ * @param running the running tasks on nodes that are up
+ * @param wanted the tasks that should be running now; for a job, the remaining tasks up to its concurrency limit
+ * @param completed the completed tasks of the current spec; 0 for services that are not jobs
  */
 public record ServiceCounts(long running, long wanted, long completed) {
-    /** Of a service that may be stopped, when none are wanted. */
+    /** Counts a service's tasks. A stopped service has no desired tasks. */
     public static ServiceCounts of(Service service, Mode mode, List<Task> tasks, Collection<NodeId> down) {
         var counts = of(mode, service.version(), tasks, down);
         return service.stopped() ? new ServiceCounts(counts.running, 0, counts.completed) : counts;
     }
 
-    /** {@code version}: of the present spec. {@code down}: nodes whose tasks nobody reaches. */
+    /** {@code version} is the current spec version, and {@code down} lists the nodes whose tasks are unreachable. */
     public static ServiceCounts of(Mode mode, SpecVersion version, List<Task> tasks, Collection<NodeId> down) {
         long running = tasks.stream()
                 .filter(task -> task.phase() == Phase.RUNNING

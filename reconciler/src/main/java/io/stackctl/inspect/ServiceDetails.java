@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A service: what was asked for, and what is in force. */
+/** Renders a service in Engine API format: its spec and its current status. */
 public final class ServiceDetails {
     public static final String COMPLETED = "update completed";
 
     private ServiceDetails() {}
 
-    /** {@code previous}: what it would go back to. */
+    /** {@code previous} is the spec that the service would roll back to. */
     public static Fields of(
             Service service,
             ServiceSpec spec,
@@ -32,7 +32,7 @@ public final class ServiceDetails {
         return of(service, spec, previous, known, addresses, defaults);
     }
 
-    /** {@code addresses}: its own, with the length of the prefix, by the network's id. */
+    /** {@code addresses} maps network IDs to the service's virtual IPs in CIDR notation. */
     public static Fields of(
             Service service,
             ServiceSpec spec,
@@ -54,7 +54,10 @@ public final class ServiceDetails {
         return fields;
     }
 
-    /** Docker's tools know no stopped service: they wait until the replicas that they read are there. */
+    /**
+     * Shows a stopped service with zero replicas. Docker's tools have no notion of a stopped service and would wait for
+     * its replicas.
+     */
     private static ServiceSpec shown(Service service, ServiceSpec spec) {
         return service.stopped() && spec.mode() instanceof Mode.Replicated
                 ? spec.withMode(new Mode.Replicated(0))
@@ -71,7 +74,10 @@ public final class ServiceDetails {
                         own -> new Fields().text("NetworkID", own.getKey()).text("Addr", own.getValue()));
     }
 
-    /** Absent for a service that was never updated; it stays after an update, for scripts wait until it says {@code completed}. */
+    /**
+     * Absent for a service that was never updated. It remains after an update, because scripts wait for the state
+     * {@code completed}.
+     */
     private static Optional<Fields> status(Service service) {
         var progress = service.progress();
         return switch (progress) {
@@ -104,7 +110,7 @@ public final class ServiceDetails {
         };
     }
 
-    /** Each update gives it another version. */
+    /** Whether the service was ever updated. Each update creates a new spec version. */
     public static boolean updated(Service service) {
         return service.version().compareTo(SpecVersion.FIRST) > 0;
     }

@@ -15,7 +15,7 @@ import io.stackctl.template.Value;
 import java.util.List;
 import java.util.Locale;
 
-/** What the user asked for, for one service. */
+/** Renders a service spec in Engine API format. */
 public final class SpecDetails {
     private SpecDetails() {}
 
@@ -55,7 +55,7 @@ public final class SpecDetails {
         return template.put("ForceUpdate", Value.of(spec.forceUpdate()));
     }
 
-    /** Those that the user chose: a service with a published port is on the ingress network by itself. */
+    /** The networks that the user specified. Omits the ingress network, which is attached automatically. */
     public static List<NetworkAttachment> networks(ServiceSpec spec) {
         return spec.networks().stream()
                 .filter(attachment -> !attachment.network().equals(NetworkSpec.INGRESS))
@@ -153,7 +153,7 @@ public final class SpecDetails {
                 .text("HostIP", port.hostAddress());
     }
 
-    /** The API's words for our constants. */
+    /** The Engine API name of an enum constant. */
     public static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** All objects of a state, to be found by what specs call them. */
+/** Indexes the objects of a cluster state by the names that specs use. */
 public final class StateObjects implements KnownObjects {
     private final ClusterState state;
     private final SortedMap<String, Network> networks = new TreeMap<>();

@@ -13,16 +13,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What {@code inspect} shows of a task, in the shape of the Engine API. */
+/** Renders a task in Engine API format. */
 public final class TaskDetails {
     private TaskDetails() {}
 
-    /** {@code spec}: the one that the task runs. */
+    /** {@code spec} is the spec that the task runs. */
     public static Fields of(Task task, ServiceSpec spec, KnownObjects known, DefaultValues defaults) {
         return of(task, spec, known, defaults, address -> attachment(address, known));
     }
 
-    /** {@code attachments}: what is told of its place on a network. */
+    /** {@code attachments} renders each of the task's network attachments. */
     public static Fields of(
             Task task,
             ServiceSpec spec,
@@ -69,9 +69,9 @@ public final class TaskDetails {
                 .object(
                         "ContainerStatus",
                         new Fields()
-                                // Clients read it of each task, also where there is none yet.
+                                // Clients read this field on every task, even if it has no container yet.
                                 .put("ContainerID", Value.of(status.container().orElse("")))
-                                // Only the engine of its node knows it.
+                                // Only the engine on the task's node knows the PID.
                                 .put("PID", Value.of(0))
                                 .put("ExitCode", Value.of(status.exitCode().orElse(0))))
                 .object("PortStatus", new Fields().objects("Ports", status.hostPorts(), TaskDetails::port))

@@ -1,6 +1,5 @@
 /**
- * Objects of the cluster in the shape that the Docker Engine API gives them: for people who inspect them, and for tools that speak that
- * API.
+ * Renders cluster objects in the format of the Docker Engine API, for {@code inspect} and for tools that use that API.
  */
 @NullMarked
 package io.stackctl.inspect;

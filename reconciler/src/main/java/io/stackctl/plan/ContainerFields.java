@@ -11,7 +11,7 @@ import io.stackctl.spec.Privileges;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The fields of what a task runs. All of them replace tasks. */
+/** Lists the container fields of a spec for diffs. Changing any of them replaces tasks. */
 final class ContainerFields {
     private ContainerFields() {}
 
@@ -47,7 +47,7 @@ final class ContainerFields {
         for (var variable : command.environment()) {
             int equals = variable.indexOf('=');
             var name = equals < 0 ? variable : variable.substring(0, equals);
-            var value = equals < 0 ? "(taken away)" : variable.substring(equals + 1);
+            var value = equals < 0 ? "(unset)" : variable.substring(equals + 1);
             fields.replacing("environment", name, value);
         }
     }
@@ -68,7 +68,7 @@ final class ContainerFields {
                         .orElse("");
     }
 
-    /** Enough of a version to tell two apart. */
+    /** Abbreviates a version to a length that still distinguishes it. */
     static String shortened(String version) {
         return version.length() <= 12 ? version : version.substring(0, 12);
     }

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Labels are all that may change of a secret or config. No task sees them. */
+/** Plans label changes, the only change that a secret or config allows. Tasks do not see these labels. */
 public final class ContentLabels {
     private ContentLabels() {}
 
-    /** {@code id}: the full id. No changes when it has these labels already. */
+    /** {@code id} must be the full ID. Returns no changes if the object already has these labels. */
     public static ContentPlans.Outcome plan(
             ClusterState state, ObjectKind kind, String id, SortedMap<String, String> labels) {
         var found =

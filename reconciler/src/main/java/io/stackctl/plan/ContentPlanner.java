@@ -16,8 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The secrets and configs that a stack owns. Contents never change: another content is another version beside the old
- * one, and the services that refer to the name are pinned to it.
+ * Plans the secrets and configs that a stack owns. They are immutable: new content becomes a new version next to the
+ * old version, and the services that reference the name are pinned to it.
  */
 final class ContentPlanner {
     private record Wanted(String name, SortedMap<String, String> labels, Optional<ContentVersion> version) {}
@@ -31,7 +31,7 @@ final class ContentPlanner {
         this.kind = kind;
     }
 
-    /** Adds the steps; gives the version that each name of the stack stands for. */
+    /** Adds the plan steps, and returns the version that each of the stack's names refers to. */
     static SortedMap<String, ContentVersion> secrets(PlanDraft draft) {
         var wanted = draft.spec().secrets().stream()
                 .map(spec -> new Wanted(spec.name(), spec.labels(), spec.version()))
@@ -122,7 +122,7 @@ final class ContentPlanner {
                             .configs()
                             .get(new ConfigId(row.id()))
                             .ifPresent(old -> put(wanted, row.id(), old.version(), old.content()));
-                case SERVICE, NETWORK, STACK -> throw new IllegalStateException("no content: " + kind);
+                case SERVICE, NETWORK, STACK -> throw new IllegalStateException("not a secret or config: " + kind);
             }
         }
     }
@@ -160,7 +160,7 @@ final class ContentPlanner {
 
     private void leftFile(ContentRow row) {
         if (draft.options().prune() && !stillNamed(row.name())) {
-            // The object itself is collected when neither a task nor a kept revision needs it any more.
+            // The object itself is deleted once no task or retained revision needs it.
             draft.steps.add(new PlanStep.Remove(row.subject(), 0, PlanStep.Remove.Reason.PRUNED));
         } else {
             draft.steps.add(new PlanStep.Keep(row.subject(), PlanStep.Keep.Reason.LEFT_FILE));
@@ -168,7 +168,7 @@ final class ContentPlanner {
         }
     }
 
-    /** The files may call external what the stack made itself: a stack that was exported does. */
+    /** A compose file may declare an object that the stack created as external. Exported stacks do. */
     private boolean stillNamed(String name) {
         var external = kind == ObjectKind.SECRET
                 ? draft.spec().externalSecrets()
@@ -184,7 +184,7 @@ final class ContentPlanner {
         }
     }
 
-    /** What the stack's current revision refers to. */
+    /** The objects that the stack's current revision references. */
     private List<ContentRow> inRevision() {
         var rows = new ArrayList<ContentRow>();
         draft.revision().ifPresent(revision -> {

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Secrets and configs that are made and removed on their own, outside of any stack. */
+/** Plans the creation and removal of individual secrets and configs, outside a deploy. */
 public final class ContentPlans {
-    /** What became of a request. */
+    /** The result of a request. */
     public sealed interface Outcome {
-        /** {@code id} and {@code name}: of the object made or removed. */
+        /** {@code id} and {@code name} identify the created or removed object. */
         record Accepted(String id, String name, List<Change> changes) implements Outcome {
             public Accepted {
                 changes = List.copyOf(changes);
@@ -30,7 +30,7 @@ public final class ContentPlans {
 
     private ContentPlans() {}
 
-    /** {@code kind}: secret, with the sealed content, or config, with the content itself. */
+    /** {@code content} is encrypted for a secret and plain for a config. */
     public static Outcome create(
             ClusterState state,
             ObjectKind kind,
@@ -53,12 +53,15 @@ public final class ContentPlans {
         return new Outcome.Accepted(id, name, List.of(change));
     }
 
-    /** {@code nameOrId}: the full id, the name, or a prefix that only one id has. */
+    /** {@code nameOrId} is the full ID, the name, or a unique ID prefix. */
     public static Outcome remove(ClusterState state, ObjectKind kind, String nameOrId) {
         return remove(state, kind, nameOrId, false);
     }
 
-    /** {@code stepwise}: Docker's CLI is removing a stack object by object, so a stack without services does not keep the content. */
+    /**
+     * {@code stepwise} is true if Docker's CLI is removing a stack object by object. A stack without services then does
+     * not block the removal.
+     */
     public static Outcome remove(ClusterState state, ObjectKind kind, String nameOrId, boolean stepwise) {
         var found = find(state, kind, nameOrId);
         if (found.isEmpty()) {
@@ -78,7 +81,7 @@ public final class ContentPlans {
                         StackRemoval.withEmptyStack(state, row.stack().filter(_ -> stepwise), removal(row))));
     }
 
-    /** The object that a user means; of several versions of a name the newest. */
+    /** Resolves a user-supplied reference. A name with several versions resolves to the newest. */
     static Optional<ContentRow> find(ClusterState state, ObjectKind kind, String nameOrId) {
         var byId = ContentRow.live(state, kind)
                 .filter(row -> row.id().equals(nameOrId))

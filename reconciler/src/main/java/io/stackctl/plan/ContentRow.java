@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** One version of one secret or config, without its content: the planner's rules are the same for both. */
+/** One version of a secret or config, without its content. The planner applies the same rules to both kinds. */
 record ContentRow(
         ObjectKind kind,
         String id,
@@ -48,12 +48,12 @@ record ContentRow(
                 config.createdAt());
     }
 
-    /** All of that kind but those that go with their stack. */
+    /** All objects of the kind, except those of a stack that is being removed. */
     static Stream<ContentRow> live(ClusterState state, ObjectKind kind) {
         var rows = switch (kind) {
             case SECRET -> state.secrets().values().map(ContentRow::of);
             case CONFIG -> state.configs().values().map(ContentRow::of);
-            case SERVICE, NETWORK, STACK -> throw new IllegalArgumentException("no content: " + kind);
+            case SERVICE, NETWORK, STACK -> throw new IllegalArgumentException("not a secret or config: " + kind);
         };
         return rows.filter(row -> !Owners.dying(state, row.stack()));
     }
@@ -65,7 +65,7 @@ record ContentRow(
                 .toList();
     }
 
-    /** The files of that kind that the service's tasks find. */
+    /** The spec's references to objects of the given kind. */
     static List<FileReference> references(ServiceSpec spec, ObjectKind kind) {
         return kind == ObjectKind.SECRET
                 ? spec.container().secrets()

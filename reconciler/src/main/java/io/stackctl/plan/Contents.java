@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The contents that came with a deploy: secrets sealed already, configs as they are. Those that the cluster holds
- * already may be missing.
+ * The content sent with a deploy: encrypted secrets and plain configs. Content that the cluster already stores may be
+ * omitted.
  */
 public record Contents(SortedMap<Key, Bytes> all) {
-    /** Finds one content. {@code kind}: secret or config. */
+    /** Identifies one item. {@code kind} is secret or config. */
     public record Key(ObjectKind kind, String name, ContentVersion version) implements Comparable<Key> {
         private static final Comparator<Key> ORDER =
                 Comparator.comparing(Key::kind).thenComparing(Key::name).thenComparing(Key::version);

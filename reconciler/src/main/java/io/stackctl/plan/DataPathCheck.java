@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What stands against the range from which nodes have their addresses between each other. */
+/** Validates the data path range, from which nodes get their transit addresses, and the data path ports. */
 public final class DataPathCheck {
-    /** A connection's mark has room for so many nodes. */
+    /** A connection mark has only enough bits for the nodes in a range of this size. */
     private static final int LARGEST = 16;
 
     private static final int SMALLEST = 28;
@@ -21,7 +21,7 @@ public final class DataPathCheck {
 
     private DataPathCheck() {}
 
-    /** For a cluster that is there: empty when nothing does. */
+    /** Validates the range for an existing cluster. Returns the problem, or empty if there is none. */
     public static Optional<String> of(ClusterState state, Subnet range) {
         return inItself(range)
                 .or(() -> withPools(state.settings().addressPools(), range))
@@ -42,12 +42,12 @@ public final class DataPathCheck {
                         .findFirst());
     }
 
-    /** For a cluster that begins on a machine with these networks. */
+    /** Validates the range for a new cluster on a host with the given networks. */
     public static Optional<String> ofNew(List<Subnet> pools, HostNetworks machine, Subnet range) {
-        return inItself(range).or(() -> withPools(pools, range)).or(() -> withMachine("this machine", machine, range));
+        return inItself(range).or(() -> withPools(pools, range)).or(() -> withMachine("this host", machine, range));
     }
 
-    /** Against another port for the packets of containers. */
+    /** Validates a new port for overlay network traffic. */
     public static Optional<String> ofPort(ClusterState state, int port) {
         return Owners.services(state)
                 .filter(service -> publishes(service, port))
@@ -61,22 +61,21 @@ public final class DataPathCheck {
                         && published.published().equals(Optional.of(port)));
     }
 
-    /** Against one port for both kinds of packets. {@code wireguardPort}: 0 for the usual one, which is never the other. */
+    /** Checks that the two ports differ. {@code wireguardPort} is 0 for the default, which never conflicts. */
     public static Optional<String> ofPorts(int dataPathPort, int wireguardPort) {
         return dataPathPort == wireguardPort
-                ? Optional.of("UDP port " + dataPathPort + " cannot have the packets of encrypted networks and those of"
-                        + " others: give --data-path-port and --wireguard-port different ones")
+                ? Optional.of("UDP port " + dataPathPort + " cannot carry both encrypted and unencrypted overlay traffic: specify different ports for " + "--data-path-port and --wireguard-port")
                 : Optional.empty();
     }
 
     private static Optional<String> inItself(Subnet range) {
         long first = range.base().unsigned() >>> 24;
         if (range.prefix() < LARGEST || range.prefix() > SMALLEST) {
-            return Optional.of("range " + range + " must have a prefix of " + LARGEST + " to " + SMALLEST);
+            return Optional.of("range " + range + " must have a prefix length between " + LARGEST + " and " + SMALLEST);
         }
         return first == 0 || first == LOOPBACK || first >= MULTICAST
                 ? Optional.of(
-                        "range " + range + " is not for machines: take a part of 198.18.0.0/15 or of a private network")
+                        "range " + range + " cannot be used for node addresses: use a subnet of 198.18.0.0/15 or of a private range")
                 : Optional.empty();
     }
 
@@ -84,7 +83,7 @@ public final class DataPathCheck {
         return pools.stream()
                 .filter(range::overlaps)
                 .findFirst()
-                .map(pool -> "range " + range + " overlaps " + pool + ", from which networks of containers get theirs");
+                .map(pool -> "range " + range + " overlaps " + pool + ", an address pool for container networks");
     }
 
     private static Optional<String> withNetwork(Network network, Subnet range) {
@@ -95,7 +94,7 @@ public final class DataPathCheck {
 
     private static Optional<String> withMachine(String name, HostNetworks machine, Subnet range) {
         return Stream.concat(
-                        machine.addressIn(range).map(own -> name + " has " + own).stream(),
+                        machine.addressIn(range).map(own -> name + " has address " + own).stream(),
                         machine.routeInto(range).map(route -> name + " has a route to " + route).stream())
                 .findFirst()
                 .map(why -> "range " + range + " is in use: " + why);

@@ -6,14 +6,14 @@ import io.stackctl.cluster.StackRevision;
 import java.util.Optional;
 
 /**
- * What the user asked of a deploy beside the files.
+ * The options of a deploy.
  *
- * @param prune whether objects that left the files go
- * @param allowPending whether tasks that no known node can ever take are accepted; always so for a detached deploy
- * @param reviewed the id of the plan that was reviewed; any other plan is refused
- * @param onFailure instead of what each service's update says
- * @param keep how many revisions of the stack are kept, at least one
- * @param canary how much of each service that changes gets its new spec before the user says that it may go on; empty for all
+ * @param prune whether to remove objects that are no longer in the compose files
+ * @param allowPending whether to accept tasks that no known node can ever run; always true for a detached deploy
+ * @param reviewed the ID of the reviewed plan; any other plan is refused
+ * @param onFailure overrides each service's update failure action
+ * @param keep the number of stack revisions to retain, at least one
+ * @param canary how many tasks of each changed service are updated before the user promotes the release; empty for all
  */
 public record DeployOptions(
         boolean prune,
@@ -26,7 +26,7 @@ public record DeployOptions(
         keep = Math.clamp(keep, 1, Limits.STACK_REVISIONS_MOST);
     }
 
-    /** That goes on to all tasks. */
+    /** Creates options without a canary. */
     public DeployOptions(
             boolean prune,
             boolean allowPending,
@@ -36,7 +36,7 @@ public record DeployOptions(
         this(prune, allowPending, reviewed, onFailure, keep, Optional.empty());
     }
 
-    /** Whatever plan comes out, and the usual number of revisions. */
+    /** Creates options that accept any plan and retain the default number of revisions. */
     public DeployOptions(boolean prune, boolean allowPending) {
         this(prune, allowPending, Optional.empty(), Optional.empty(), Limits.STACK_REVISIONS);
     }

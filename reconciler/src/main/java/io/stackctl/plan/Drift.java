@@ -3,9 +3,10 @@ package io.stackctl.plan;
 import java.util.Optional;
 
 /**
- * A service that is not as the stack's current revision has it: somebody changed it by itself, or took it away.
+ * A difference between a service and the stack's current revision, because the service was changed or removed outside a
+ * deploy.
  *
- * @param field one that differs; empty when the service itself is gone
+ * @param field the field that differs; empty if the service was removed
  */
 public record Drift(String service, Optional<FieldChange> field) {
     static Drift gone(String service) {

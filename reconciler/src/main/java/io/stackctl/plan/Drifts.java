@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What was changed on single services since the stack's current revision. */
+/** Finds the changes made to individual services since the stack's current revision. */
 final class Drifts {
     private final PlanDraft draft;
     private final List<Drift> found = new ArrayList<>();

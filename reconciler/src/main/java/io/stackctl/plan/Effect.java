@@ -2,26 +2,27 @@ package io.stackctl.plan;
 
 import io.stackctl.spec.Rollout;
 
-/** What a change does to what runs. */
+/** The effect of a change on running tasks and objects. */
 public sealed interface Effect {
     /** Nothing restarts. */
     record InPlace() implements Effect {}
 
     /**
-     * Tasks are made anew.
+     * Tasks are replaced.
      *
-     * @param parallelism slots at once; 0 means all
-     * @param forcedStopFirst the spec says start-first, but a new task needs what an old one still holds
+     * @param parallelism the number of slots updated at once; 0 means all
+     * @param forcedStopFirst whether start-first is overridden because a new task needs a resource that the old task
+     *     holds
      */
     record TasksReplaced(int tasks, Rollout.Order order, int parallelism, boolean forcedStopFirst) implements Effect {}
 
     /** Only the number of tasks changes. */
     record Scaled(int from, int to) implements Effect {}
 
-    /** A paused rollout to this very spec goes on. */
+    /** A paused rollout to the same spec resumes. */
     record Resumed() implements Effect {}
 
-    /** The object is taken away and made again; nothing uses it. */
+    /** The object, which is not in use, is removed and recreated. */
     record Remade() implements Effect {}
 
     Effect IN_PLACE = new InPlace();

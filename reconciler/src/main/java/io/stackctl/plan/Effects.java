@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.spec.ServiceSpec;
 
-/** What a new spec does to the tasks of a service. */
+/** Computes the effect of a new spec on a service's tasks. */
 final class Effects {
     private Effects() {}
 

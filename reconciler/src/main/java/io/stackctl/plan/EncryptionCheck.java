@@ -8,34 +8,35 @@ import io.stackctl.spec.NetworkSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** What stands against a network whose packets nobody between the machines may read. */
+/** Validates encrypted networks and produces their warnings. */
 final class EncryptionCheck {
     private static final int NAMED_MOST = 5;
 
     private EncryptionCheck() {}
 
-    /** One that is yet to be made. */
+    /** Validates a network that is about to be created. */
     static Optional<Refusal> of(ClusterState state, NetworkSpec spec) {
         return spec.encrypted() && !state.settings().encrypts() && state.nodes().size() > 1
                 ? Optional.of(new Refusal.UnfitOption(
                         spec.name(),
-                        "not every manager knows the option \"encrypted\" yet: upgrade them all, or leave it out and"
-                                + " the network can be read between machines"))
+                        "not every manager supports the option \"encrypted\" yet: upgrade all managers, or omit the " + "option and leave traffic between nodes unencrypted"))
                 : Optional.empty();
     }
 
-    /** Where a service publishes the port, nodes would lead each other's packets to its tasks. */
+    /** If a service published the WireGuard port, nodes would route each other's WireGuard packets to its tasks. */
     static Optional<Refusal> ofPort(ClusterState state, NetworkSpec spec) {
         return spec.encrypted() && state.settings().encrypts()
                 ? DataPathCheck.ofPort(state, state.settings().wireguardPort())
                         .map(taken -> new Refusal.UnfitOption(
                                 spec.name(),
-                                taken + ", and nodes need it for encrypted networks: publish another one, or choose"
-                                        + " theirs with \"stackctl swarm update --wireguard-port\""))
+                                taken + ", but nodes need it for encrypted networks: publish a different port, or change the nodes' " + "port with \"stackctl swarm update --wireguard-port\""))
                 : Optional.empty();
     }
 
-    /** The same for a plan, which may bring the network, the service or both. What was so before is not its fault. */
+    /**
+     * Checks the port for a plan, which may add the network, the service or both. A conflict that already existed is
+     * ignored.
+     */
     static Optional<Refusal> ofPort(PlanDraft draft) {
         int port = draft.state().settings().wireguardPort();
         boolean published = draft.planned.stream()
@@ -52,16 +53,14 @@ final class EncryptionCheck {
                 .findFirst();
     }
 
-    /** {@code live}: empty while the network is yet to be made. */
+    /** {@code live} is empty if the network does not exist yet. */
     static Optional<String> warning(ClusterState state, NetworkSpec spec, Optional<Network> live) {
         if (!spec.encrypted() || state.nodes().size() < 2) {
             return Optional.empty();
         }
         if (live.flatMap(Network::vxlan).filter(vxlan -> !vxlan.encrypted()).isPresent()) {
             return Optional.of(
-                    "network " + spec.name() + ": its packets can be read between machines, since it was made"
-                            + " before networks could be encrypted; to change that, remove all services from it and the"
-                            + " network, and deploy again");
+                    "network " + spec.name() + ": traffic between nodes is not encrypted, because the network was created before the cluster " + "supported encryption; to encrypt it, remove its services and the network, then deploy again");
         }
         var without = state.nodes()
                 .values()
@@ -74,16 +73,12 @@ final class EncryptionCheck {
 
     private static String text(NetworkSpec spec, List<Node> without, int all) {
         if (without.size() == all) {
-            return "network " + spec.name()
-                    + " is encrypted and no node has WireGuard: all of its tasks go to one node";
+            return "network " + spec.name() + " is encrypted, but no node has WireGuard: all of its tasks are scheduled on one node";
         }
         var names = without.stream()
                 .limit(NAMED_MOST)
                 .map(node -> node.description().hostname())
                 .toList();
-        return "network " + spec.name() + " is encrypted: " + String.join(", ", names)
-                + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "")
-                + (without.size() == 1 ? " has" : " have")
-                + " no WireGuard and no new task on it while other nodes have some";
+        return "network " + spec.name() + " is encrypted: " + String.join(", ", names) + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "") + (without.size() == 1 ? " has" : " have") + " no WireGuard and cannot run new tasks on this network while other nodes have tasks on it";
     }
 }

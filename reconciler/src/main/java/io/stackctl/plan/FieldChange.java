@@ -3,12 +3,12 @@ package io.stackctl.plan;
 import java.util.Optional;
 
 /**
- * One field of an object that would change.
+ * A planned change to one field of an object.
  *
- * @param path as a compose file names the field, such as {@code environment FEATURE_X}
- * @param before empty when the field is new; likewise {@code after} when it goes
- * @param hidden the values may be secret and are left out of {@code before} and {@code after}
- * @param replacesTasks containers must be made anew for it
+ * @param path the field's name in compose file terms, such as {@code environment FEATURE_X}
+ * @param before empty if the field is added; likewise, {@code after} is empty if it is removed
+ * @param hidden whether the values may be secret and are masked in {@code before} and {@code after}
+ * @param replacesTasks whether the change requires recreating containers
  */
 public record FieldChange(
         String path, Optional<String> before, Optional<String> after, boolean hidden, boolean replacesTasks) {
@@ -19,7 +19,7 @@ public record FieldChange(
         REMOVED
     }
 
-    /** What takes the place of a value that is not shown. */
+    /** The placeholder for a masked value. */
     public static final String HIDDEN = "***";
 
     public Kind kind() {

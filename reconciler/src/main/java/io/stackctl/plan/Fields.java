@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** An object as paths and texts, to be compared with another. Empty texts and absent values are left out. */
+/** Flattens an object into paths and text values for comparison. Empty and absent values are omitted. */
 final class Fields {
-    /** One value. {@code name}: the last part of its path, which may tell that it is a secret. */
+    /** One value. {@code name} is the last part of its path, which may indicate that it is a secret. */
     record Field(String name, String text, boolean replacesTasks) {}
 
     private final TreeMap<String, Field> fields = new TreeMap<>();
@@ -35,7 +35,7 @@ final class Fields {
         return put(path, path, set ? "true" : "", true);
     }
 
-    /** One entry of many. */
+    /** Adds one entry of a map. */
     Fields replacing(String path, String name, String text) {
         return put(path + " " + name, name, quoted(text), true);
     }
@@ -61,7 +61,7 @@ final class Fields {
         return new Field(one.name(), one.text() + ", " + two.text(), one.replacesTasks());
     }
 
-    /** An entry with an empty value is still an entry. */
+    /** Quotes an empty value so that the entry is not omitted. */
     private static String quoted(String text) {
         return text.isEmpty() ? "\"\"" : text;
     }
@@ -75,7 +75,7 @@ final class Fields {
         return text.isEmpty() || text.contains(" ") ? "\"" + text + "\"" : text;
     }
 
-    /** As compose files write it, such as {@code 1m30s}. */
+    /** Formats a duration in compose file syntax, such as {@code 1m30s}. */
     static String time(Duration duration) {
         if (duration.isZero()) {
             return "0s";
@@ -95,7 +95,7 @@ final class Fields {
         }
     }
 
-    /** Exact, in the largest unit that divides it; zero is nothing. */
+    /** Formats an exact size in the largest unit that divides it. Zero becomes an empty string. */
     static String bytes(long bytes) {
         if (bytes == 0) {
             return "";

@@ -26,7 +26,10 @@ final class FixedAddressCheck {
         this.address = address;
     }
 
-    /** Checks only services that the plan changes, so that one accepted by an earlier version does not block the rest of its stack. */
+    /**
+     * Checks only services that the plan changes, so that a service accepted by an earlier version does not block the
+     * rest of its stack.
+     */
     static void run(PlanDraft draft) {
         var fixed = draft.planned.stream()
                 .filter(PlannedService::moves)

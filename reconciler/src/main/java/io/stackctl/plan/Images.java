@@ -3,13 +3,13 @@ package io.stackctl.plan;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.ServiceSpec;
 
-/** Which image a service goes on with when the registry could not be asked. */
+/** Determines a service's image when the registry could not be queried. */
 final class Images {
     private Images() {}
 
     /**
-     * The spec with the digest and the platforms that its image is known by already, if it names the same image without
-     * a digest. A registry that does not answer then replaces no task.
+     * If the spec names the running image without a digest, returns it with the known digest and platforms. An
+     * unreachable registry therefore causes no task to be replaced.
      */
     static ServiceSpec asKnown(ServiceSpec wanted, ServiceSpec live) {
         var image = wanted.container().image();
@@ -20,7 +20,7 @@ final class Images {
                 : withKnownPlatforms(wanted, live);
     }
 
-    /** The spec with what is known of the platforms of its image, unless it says more itself. */
+    /** Returns the spec with the known platforms of its image, unless it lists its own. */
     static ServiceSpec withKnownPlatforms(ServiceSpec wanted, ServiceSpec live) {
         boolean told = !wanted.placement().imagePlatforms().isEmpty();
         return !told && wanted.container().image().equals(live.container().image())
@@ -28,7 +28,9 @@ final class Images {
                 : wanted;
     }
 
-    /** Whether the specs ask for the same: what a registry said of the platforms of their image is nobody's wish. */
+    /**
+     * Whether the specs are equal, ignoring the image platforms, which come from the registry and not from the user.
+     */
     static boolean same(ServiceSpec running, ServiceSpec wanted) {
         return running.equals(withPlatformsOf(running, wanted));
     }

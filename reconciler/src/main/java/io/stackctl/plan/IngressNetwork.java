@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where load balancers reach the tasks of a service that publishes ports and is on no network of its own. The network
- * belongs to nobody, is made when it is first needed, and stays.
+ * The network on which load balancers reach the tasks of a service that publishes ports but has no network. It belongs
+ * to no stack, is created on first use, and is never removed.
  */
 final class IngressNetwork {
     private IngressNetwork() {}
 
-    /** The service, on the network if it needs it. */
+    /** Attaches the spec to the ingress network if it needs it. */
     static ServiceSpec joined(PlanDraft draft, ServiceSpec spec) {
         boolean publishes = spec.ports().stream().anyMatch(port -> port.mode() == PortSpec.PublishMode.INGRESS);
         if (!publishes || !spec.networks().isEmpty()) {

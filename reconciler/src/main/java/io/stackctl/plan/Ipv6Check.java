@@ -7,18 +7,18 @@ import io.stackctl.spec.NetworkSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** What stands against the IPv6 addresses of a network. */
+/** Validates the IPv6 configuration of a network. */
 final class Ipv6Check {
     private static final int NAMED_MOST = 5;
 
-    /** What can be for networks: the addresses that anybody may have, and those that belong to nobody outside. */
+    /** The ranges that networks can use: global unicast and unique local addresses. */
     private static final List<Ipv6Subnet> USUAL = List.of(
             Ipv6Subnet.parse("2000::/3").orElseThrow(),
             Ipv6Subnet.parse("fc00::/7").orElseThrow());
 
     private Ipv6Check() {}
 
-    /** The subnet that the user chose for a network that is yet to be made. */
+    /** Validates the configured subnet of a network that is about to be created. */
     static Optional<Refusal> of(ClusterState state, NetworkSpec spec) {
         return spec.ipv6()
                 .flatMap(NetworkSpec.Ipv6Pool::subnet)
@@ -29,16 +29,19 @@ final class Ipv6Check {
     private static Optional<String> inItself(Ipv6Subnet subnet) {
         if (subnet.prefix() > Ipv6Subnet.LONGEST) {
             return Optional.of(
-                    "subnet %s is too small: an IPv6 address here ends with the IPv4 address of its container, so take a prefix of %d or less, such as %s/64"
+                    ("subnet %s is too small: each container's IPv6 address ends with its IPv4 address, so use a " + "prefix length of %d or less, such as %s/64")
                             .formatted(subnet, Ipv6Subnet.LONGEST, subnet.base()));
         }
         return USUAL.stream().noneMatch(usual -> usual.prefix() <= subnet.prefix() && usual.contains(subnet.base()))
-                ? Optional.of("subnet %s is not for networks: take a part of fd00::/8, or one that is yours"
+                ? Optional.of("subnet %s cannot be used for a network: use a subnet of fd00::/8, or a global range assigned to you"
                         .formatted(subnet))
                 : Optional.empty();
     }
 
-    /** Those on their way out keep their addresses until their last task has ended; the new network waits for that. */
+    /**
+     * Networks that are being removed are ignored. They keep their subnet until their last task has ended, and the new
+     * network waits for that.
+     */
     private static Optional<String> withNetworks(ClusterState state, NetworkSpec spec, Ipv6Subnet subnet) {
         return Owners.networks(state)
                 .filter(other -> !other.name().equals(spec.name()))
@@ -47,15 +50,15 @@ final class Ipv6Check {
                         .or(() -> other.spec().ipv6().flatMap(NetworkSpec.Ipv6Pool::subnet))
                         .filter(subnet::overlaps)
                         .map(taken ->
-                                "subnet %s overlaps network \"%s\" (%s); choose another one, or none and the cluster does"
+                                "subnet %s overlaps network \"%s\" (%s); choose a different subnet, or omit it to have one allocated"
                                         .formatted(subnet, other.name(), taken))
                         .stream())
                 .findFirst();
     }
 
     /**
-     * The network as it can be now. Before every manager can keep them it has no IPv6 addresses, and one that containers are on never gets
-     * any: there they would have to be made anew.
+     * Returns the spec without IPv6 if it cannot be enabled now: not every manager supports it yet, or the network is
+     * already in use without it and its containers would have to be recreated.
      */
     static NetworkSpec possible(ClusterState state, NetworkSpec asked) {
         return asked.ipv6().isPresent() && (!state.settings().givesIpv6() || isUsedWithout(state, asked))
@@ -70,19 +73,17 @@ final class Ipv6Check {
                 && !Users.of(state).ofNetwork(asked.name()).isEmpty();
     }
 
-    /** What whoever asked for IPv6 addresses should know. */
+    /** The warning, if any, for a network that requests IPv6. */
     static Optional<String> warning(ClusterState state, NetworkSpec asked) {
         if (asked.ipv6().isEmpty()) {
             return Optional.empty();
         }
         if (!state.settings().givesIpv6()) {
-            return Optional.of("network " + asked.name() + " has no IPv6 addresses: not every manager knows them yet;"
-                    + " upgrade them all, then remove the network and deploy again");
+            return Optional.of("network " + asked.name() + " has no IPv6 addresses because not every manager supports IPv6 yet; upgrade all managers, " + "then remove the network and deploy again");
         }
         if (isUsedWithout(state, asked)) {
             return Optional.of(
-                    "network " + asked.name() + " was made without IPv6 addresses; to change that, remove all"
-                            + " services from it and the network, and deploy again");
+                    "network " + asked.name() + " was created without IPv6; to enable it, remove its services and the network, then deploy again");
         }
         var without = state.nodes()
                 .values()
@@ -96,8 +97,6 @@ final class Ipv6Check {
                 .limit(NAMED_MOST)
                 .map(node -> node.description().hostname())
                 .toList();
-        return "network " + asked.name() + ": tasks on " + String.join(", ", names)
-                + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "")
-                + " have no IPv6 address; \"stackctl doctor\" says why";
+        return "network " + asked.name() + ": tasks on " + String.join(", ", names) + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "") + " have no IPv6 address; run \"stackctl doctor\" to see why";
     }
 }

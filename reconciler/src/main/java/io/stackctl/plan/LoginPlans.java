@@ -17,16 +17,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the logins that came with a request for the services that they are for. They are no part of a plan: nothing that
- * runs changes with them, and a request without any leaves those of before.
+ * Stores the registry credentials that a request supplies for its services. They are not part of the plan: they change
+ * nothing that runs, and a request without credentials keeps the stored ones.
  */
 public final class LoginPlans {
     private LoginPlans() {}
 
     /**
-     * The changes of a request, and with them those that keep the logins; none for what is kept already.
+     * Returns the request's changes, plus the changes that store any new credentials.
      *
-     * @param given by the service's name, then by registry
+     * @param given the credentials by service name, then by registry
      */
     public static List<Change> with(
             ClusterState before, List<Change> planned, SortedMap<String, SortedMap<String, SealedLogin>> given) {
@@ -41,7 +41,10 @@ public final class LoginPlans {
         return changes;
     }
 
-    /** The names under which b0a0f09 may have sealed the credentials of a pre-deploy job: those of the services whose command it could run. */
+    /**
+     * The names under which b0a0f09 may have encrypted the credentials of a pre-deploy job: the names of the services
+     * whose command it could be running.
+     */
     public static List<String> formerNames(ClusterState state, Service job) {
         return state.specs()
                 .values()
@@ -51,7 +54,7 @@ public final class LoginPlans {
                 .toList();
     }
 
-    /** The service of that name, which may still wait to be created until pre-deploy commands have succeeded. */
+    /** The ID of the named service, which may not be created until the pre-deploy commands have succeeded. */
     public static Optional<ServiceId> serviceId(ClusterState after, String name) {
         return Owners.service(after, name)
                 .map(Service::id)
@@ -70,7 +73,7 @@ public final class LoginPlans {
         var known = after.logins().get(service).map(ServiceLogins::registries).orElse(Immutable.emptyMap());
         var all = new TreeMap<>(known);
         given.forEach((registry, login) -> {
-            // The same login is sealed differently each time.
+            // Compare versions, because the same credentials encrypt differently each time.
             boolean same = Optional.ofNullable(known.get(registry))
                     .map(before -> before.version().equals(login.version()))
                     .orElse(false);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What a change to a single service means for the release of its stack. */
+/** Determines how a change to a single service affects the release of its stack. */
 final class ManualEdit {
     private final Service live;
     private final Optional<Release> release;
@@ -30,7 +30,7 @@ final class ManualEdit {
         this.operation = release.map(operation).orElse(ReleaseOperation.EDIT_OTHER_SERVICE);
     }
 
-    /** {@code command}: how the history names it, such as {@code update}. */
+    /** {@code command} is the name shown in the history, such as {@code update}. */
     static ManualEdit update(ClusterState state, Service live, ServiceSpec wanted, String command) {
         return new ManualEdit(state, live, command, release -> {
             if (live.preDeploy()) {
@@ -75,7 +75,10 @@ final class ManualEdit {
                                 found.stack().name(), found.revision().number()));
     }
 
-    /** The planned changes of the service, followed by those of its stack's release. {@code after}: the service as planned. */
+    /**
+     * Returns the service's planned changes, followed by the changes to its stack's release. {@code after} is the
+     * service as planned.
+     */
     List<Change> changes(List<Change> planned, Service after, PlanContext context) {
         var changes = new ArrayList<>(planned);
         release.ifPresent(found -> {

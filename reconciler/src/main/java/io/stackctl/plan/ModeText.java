@@ -2,7 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.spec.Mode;
 
-/** The kinds of modes as compose files name them. */
+/** The compose file names of service modes. */
 final class ModeText {
     private ModeText() {}
 

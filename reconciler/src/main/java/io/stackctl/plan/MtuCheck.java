@@ -8,16 +8,16 @@ import io.stackctl.spec.NetworkSpec;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** What stands against the size of packets that a user chose for a network. */
+/** Validates the MTU that a user configured for a network. */
 final class MtuCheck {
     private static final String OPTION = "com.docker.network.driver.mtu";
 
-    /** What IPv4 wants of every interface, and the largest that there is. */
+    /** The minimum and maximum MTU for IPv4. */
     private static final int LEAST = 68;
 
     private static final int MOST = 65_535;
 
-    /** What IPv6 wants of every interface. */
+    /** The minimum MTU for IPv6. */
     private static final int LEAST_IPV6 = 1280;
 
     private MtuCheck() {}
@@ -28,12 +28,12 @@ final class MtuCheck {
                 .filter(text -> size(text).filter(size -> size >= least).isEmpty())
                 .map(text -> new Refusal.UnfitOption(
                         spec.name(),
-                        "%s is \"%s\": give a number from %d to %d%s, or none and the cluster takes what fits"
+                        ("%s is \"%s\": specify a number from %d to %d%s, or omit the option to have the MTU chosen " + "automatically")
                                 .formatted(
-                                        OPTION, text, least, MOST, spec.ipv6().isPresent() ? " beside IPv6" : "")));
+                                        OPTION, text, least, MOST, spec.ipv6().isPresent() ? " when IPv6 is enabled" : "")));
     }
 
-    /** Larger ones would be lost, or sent in pieces, between machines. */
+    /** Warns about an MTU at which packets would be dropped or fragmented between nodes. */
     static Optional<String> warning(ClusterState state, NetworkSpec spec) {
         return state.nodes().size() < 2
                 ? Optional.empty()
@@ -46,7 +46,7 @@ final class MtuCheck {
                 .filter(node -> fits(node, spec) < size)
                 .min(Comparator.comparingInt(node -> fits(node, spec)))
                 .map(node ->
-                        "network %s: packets of %d bytes (%s) do not fit between machines: the network card of node %s has room for %d"
+                        ("network %s: an MTU of %d (%s) is too large for traffic between nodes: the network interface " + "of node %s allows at most %d")
                                 .formatted(
                                         spec.name(),
                                         size,
@@ -55,7 +55,7 @@ final class MtuCheck {
                                         fits(node, spec)));
     }
 
-    /** The engine's own choice is 0. */
+    /** The value 0 selects the engine's default. */
     private static Optional<String> chosen(NetworkSpec spec) {
         return Optional.ofNullable(spec.driverOptions().get(OPTION)).filter(text -> !text.equals("0"));
     }

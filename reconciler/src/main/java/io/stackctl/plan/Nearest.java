@@ -4,14 +4,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The name that somebody may have meant. */
+/** Suggests the closest known name for a mistyped name. */
 public final class Nearest {
-    /** Edits from which on two names have nothing to do with each other. */
+    /** The edit distance at which two names are considered unrelated. */
     private static final int TOO_FAR = 3;
 
     private Nearest() {}
 
-    /** The closest of the names, if one is close; of two equally close ones the first in alphabetical order. */
+    /** Returns the closest name, if any is close enough. Ties are broken alphabetically. */
     public static Optional<String> to(String meant, Stream<String> names) {
         int limit = meant.length() < 4 ? TOO_FAR - 1 : TOO_FAR;
         return names.sorted()
@@ -28,7 +28,7 @@ public final class Nearest {
         return text.toLowerCase(Locale.ROOT);
     }
 
-    /** Levenshtein's: the fewest letters to insert, take away or replace. */
+    /** The Levenshtein distance. */
     private static int distance(String one, String other) {
         var row = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {

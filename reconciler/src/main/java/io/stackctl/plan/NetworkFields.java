@@ -5,7 +5,7 @@ import io.stackctl.spec.NetworkSpec;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The fields of a network. A network is made as a whole: only its labels can change while it lives. */
+/** Lists the fields of a network for diffs. Only its labels can change without recreating it. */
 final class NetworkFields {
     private NetworkFields() {}
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The networks that a stack owns. A network in use cannot change, but for its labels. */
+/** Plans the networks that a stack owns. Only the labels of a network in use can change. */
 final class NetworkPlanner {
     private final PlanDraft draft;
 
@@ -28,7 +28,7 @@ final class NetworkPlanner {
                 .forEach(planner::leftFile);
     }
 
-    /** What matters with each deploy. */
+    /** The warnings that are repeated on every deploy. */
     static List<String> lastingWarnings(PlanDraft draft) {
         var encryption = draft.spec().networks().stream()
                 .flatMap(wanted -> Owners.network(draft.state(), wanted.name())
@@ -39,7 +39,7 @@ final class NetworkPlanner {
         return Stream.concat(encryption, ipv6).toList();
     }
 
-    /** Of the networks that the plan makes, beside the lasting ones. */
+    /** The additional warnings for the networks that the plan creates. */
     static List<String> warnings(PlanDraft draft) {
         var live = Owners.networks(draft.state()).map(Network::id).toList();
         return draft.changes.stream()

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Networks that are made and removed on their own, outside of any stack. */
+/** Plans the creation and removal of individual networks, outside a deploy. */
 public final class NetworkPlans {
-    /** What became of a request. */
+    /** The result of a request. */
     public sealed interface Outcome {
-        /** {@code network}: as it would be. */
+        /** {@code network} is the network as planned. */
         record Accepted(Network network, List<Change> changes) implements Outcome {
             public Accepted {
                 changes = List.copyOf(changes);
@@ -30,7 +30,7 @@ public final class NetworkPlans {
 
     private NetworkPlans() {}
 
-    /** A network that belongs to no stack. */
+    /** Plans a network that belongs to no stack. */
     public static Outcome create(ClusterState state, NetworkSpec spec, PlanContext context) {
         if (spec.name().equals(NetworkSpec.INGRESS) || References.predefined(spec.name())) {
             return new Outcome.Refused(new Refusal.Predefined(spec.name(), Refusal.Predefined.Wish.MAKE));
@@ -53,7 +53,7 @@ public final class NetworkPlans {
         return new Outcome.Accepted(network, List.of(new Change.PutNetwork(network)));
     }
 
-    /** What whoever makes that network should know. */
+    /** The warnings to show when the network is created. */
     public static List<String> warnings(ClusterState state, NetworkSpec spec) {
         return Stream.of(
                         PoolCheck.warning(state, spec),
@@ -64,7 +64,7 @@ public final class NetworkPlans {
                 .toList();
     }
 
-    /** One that is yet to get its addresses. */
+    /** Creates a network that has no subnet yet. */
     static Network made(NetworkSpec spec, Optional<StackId> owner, PlanContext context) {
         return new Network(
                 new NetworkId(context.ids().next()),
@@ -77,12 +77,15 @@ public final class NetworkPlans {
                 false);
     }
 
-    /** It goes with the last task on it; its name is free at once. */
+    /** The network is deleted once its last task has ended, but its name is free immediately. */
     public static Outcome remove(ClusterState state, Network live) {
         return remove(state, live, false);
     }
 
-    /** {@code stepwise}: Docker's CLI is removing a stack object by object, so a stack without services does not keep the network. */
+    /**
+     * {@code stepwise} is true if Docker's CLI is removing a stack object by object. A stack without services then does
+     * not block the removal.
+     */
     public static Outcome remove(ClusterState state, Network live, boolean stepwise) {
         if (live.stack().isEmpty() && live.name().equals(NetworkSpec.INGRESS)) {
             return new Outcome.Refused(new Refusal.Predefined(live.name(), Refusal.Predefined.Wish.REMOVE));
@@ -105,7 +108,7 @@ public final class NetworkPlans {
                 .filter(stack -> !stepwise || StackRemoval.hasMembers(state, stack))
                 .flatMap(stack -> stack.revisions().reversed().stream()
                         .filter(revision -> revision.networks().contains(live.id()))
-                        // The newest one that has a service to put on the network.
+                        // Prefer the newest revision that has a service to attach to the network.
                         .min(Comparator.comparing(
                                 (StackRevision revision) -> revision.services().isEmpty()))
                         .map(revision -> needed(live, stack, revision)));
@@ -115,7 +118,7 @@ public final class NetworkPlans {
         return new Refusal.NeededByRevision(Subject.of(live), stack.name(), revision.number());
     }
 
-    /** What is answered when nothing has that name or id. */
+    /** The refusal for an unknown name or ID. */
     public static Refusal unknown(ClusterState state, String nameOrId) {
         if (References.predefined(nameOrId)) {
             return new Refusal.Predefined(nameOrId, Refusal.Predefined.Wish.REMOVE);

@@ -1,6 +1,6 @@
 package io.stackctl.plan;
 
-/** What a step of a plan is about. */
+/** The kind of object that a plan step concerns. */
 public enum ObjectKind {
     NETWORK("network"),
     SECRET("secret"),
@@ -14,7 +14,7 @@ public enum ObjectKind {
         this.text = text;
     }
 
-    /** The word for it, such as {@code service}. */
+    /** The display name, such as {@code service}. */
     public String text() {
         return text;
     }

@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Who has which names. Objects on the way out have given their names back: what is built meanwhile stands beside them.
+ * Looks up objects and their owners by name. Objects that are being removed have released their names, so a new object
+ * can coexist with them.
  */
 final class Owners {
     private Owners() {}
@@ -23,7 +24,7 @@ final class Owners {
                 .findFirst();
     }
 
-    /** The owner is gone or going, and its objects with it. */
+    /** Whether the owning stack is removed or being removed, along with its objects. */
     static boolean dying(ClusterState state, Optional<StackId> owner) {
         return owner.isPresent()
                 && state.stacks().get(owner.get()).map(Stack::removing).orElse(true);
@@ -67,7 +68,7 @@ final class Owners {
                 .filter(service -> service.stack().equals(Optional.of(stack.id())) || isRunOf(state, service, stack));
     }
 
-    /** The name of a service without that of its stack. */
+    /** Strips the stack prefix from a service name. */
     static String shortName(String stack, String service) {
         var prefix = stack + "_";
         return service.startsWith(prefix) ? service.substring(prefix.length()) : service;

@@ -7,11 +7,13 @@ import io.stackctl.schedule.Capacity;
 import io.stackctl.spec.RunOnce;
 import java.util.Optional;
 
-/** Refuses services with tasks that no known node could ever run, however empty and whether up or not. */
+/** Refuses services whose tasks no known node could run, even if the node were up and empty. */
 final class PlacementCheck {
     private PlacementCheck() {}
 
-    /** {@code after}: the state with the plan's changes. Services whose demand did not grow are not asked again. */
+    /**
+     * {@code after} is the state with the plan applied. Services whose requirements did not grow are not checked again.
+     */
     static void check(PlanDraft draft, ClusterState after) {
         for (var planned : draft.planned) {
             if (planned.moves() && asksForMore(draft.state(), planned)) {
@@ -24,8 +26,8 @@ final class PlacementCheck {
     }
 
     /**
-     * A pre-deploy job or a {@code run} reserves as much as its service does, and runs beside the tasks of its stack. Those do not make room for it, so
-     * without this check it would wait until its deadline.
+     * A pre-deploy job or a {@code run} reserves as much as its service, and runs alongside its stack's tasks. Those
+     * tasks do not make room for it, so without this check it would wait until its deadline.
      */
     static void ofDerived(PlanDraft draft, ClusterState after, Service derived) {
         var spec = after.spec(derived);
@@ -49,8 +51,7 @@ final class PlacementCheck {
                 derived,
                 draft,
                 after,
-                " beside the running tasks of " + source.get()
-                        + " and its stack; lower the reservation, add a node, or stop the service first");
+                " alongside the running tasks of " + source.get() + " and its stack; lower the reservation, add a node, or stop the service first");
     }
 
     private static boolean asksForMore(ClusterState state, PlannedService planned) {

@@ -3,16 +3,16 @@ package io.stackctl.plan;
 import java.util.List;
 
 /**
- * Where the new tasks of a plan would go if it were carried out now.
+ * Where a plan's new tasks would be scheduled if it were applied now.
  *
- * @param nodes new tasks by node, by the name of the node; nodes that get none are left out
- * @param waiting tasks that would have to wait
+ * @param nodes the number of new tasks per node name; nodes with none are omitted
+ * @param waiting the tasks that would stay pending
  */
 public record PlacementPreview(List<NodeCount> nodes, List<Waiting> waiting) {
-    /** So many new tasks on one node. */
+    /** The number of new tasks on one node. */
     public record NodeCount(String node, int tasks) {}
 
-    /** So many tasks of one service that would wait, and why. */
+    /** The number of a service's tasks that would stay pending, and why. */
     public record Waiting(String service, int tasks, String reason) {}
 
     public static final PlacementPreview NOTHING = new PlacementPreview(List.of(), List.of());

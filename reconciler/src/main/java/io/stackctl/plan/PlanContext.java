@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a plan takes from the world.
+ * The external inputs of a plan.
  *
  * @param now the leader's time
- * @param author who deploys, as the client said
- * @param gitRevision of the work tree that holds the files
+ * @param author the user who deploys, as reported by the client
+ * @param gitRevision the Git revision of the working tree that contains the compose files
  */
 public record PlanContext(Instant now, Ids ids, String author, String message, Optional<String> gitRevision) {}

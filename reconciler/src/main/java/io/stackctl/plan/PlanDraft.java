@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A plan in the making: what the parts of the planner have added so far. Lives for one planning. */
+/** A plan under construction, to which the parts of the planner add their results. An instance is used for one plan. */
 final class PlanDraft {
     private final ClusterState state;
     private final StackSpec spec;
@@ -45,14 +45,17 @@ final class PlanDraft {
         this(state, spec, options, contents, context, Owners.stack(state, spec.name()), Optional.empty());
     }
 
-    /** For one service by itself: of the stack that it belongs to, if it does, nothing else is looked at. */
+    /** Creates a draft for a single service. The rest of its stack, if it has one, is ignored. */
     static PlanDraft ofService(
             ClusterState state, ServiceSpec spec, Optional<StackId> owner, DeployOptions options, PlanContext context) {
         var alone = new StackSpec("", List.of(spec), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
         return new PlanDraft(state, alone, options, Contents.NONE, context, Optional.empty(), Optional.of(owner));
     }
 
-    /** For specs that a revision of the stack has stored already. {@code prune}: services that are not planned give up their ports. */
+    /**
+     * Creates a draft for specs that a stack revision already stores. With {@code prune}, services outside the plan
+     * release their ports.
+     */
     static PlanDraft ofRevision(ClusterState state, Stack stack, DeployOptions options, PlanContext context) {
         var empty = new StackSpec(
                 stack.name(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
@@ -78,7 +81,7 @@ final class PlanDraft {
         this.owner = owner.orElseGet(() -> Optional.of(stackId));
     }
 
-    /** The state as it is, without anything of the plan. */
+    /** The current state, without the plan's changes. */
     ClusterState state() {
         return state;
     }
@@ -99,7 +102,7 @@ final class PlanDraft {
         return context;
     }
 
-    /** The stack as it is; one that is being removed does not count. */
+    /** The existing stack, unless it is being removed. */
     Optional<Stack> stack() {
         return stack;
     }
@@ -112,7 +115,7 @@ final class PlanDraft {
         return stack.flatMap(Stack::current);
     }
 
-    /** Whose the objects of the plan are; empty for a service of its own. */
+    /** The owner of the plan's objects; empty for a standalone service. */
     Optional<StackId> owner() {
         return owner;
     }
@@ -121,12 +124,15 @@ final class PlanDraft {
         return owner.equals(other);
     }
 
-    /** Objects that others made are declared as external in the files of a stack; a service of its own just names them. */
+    /**
+     * Whether the plan is for a whole stack. Compose files must declare existing objects as external, whereas a single
+     * service just names them.
+     */
     boolean hasFiles() {
         return !spec.name().isEmpty();
     }
 
-    /** The name of a service without that of the stack. */
+    /** Strips the stack prefix from a service name. */
     String shortName(String service) {
         return Owners.shortName(spec.name(), service);
     }
@@ -142,7 +148,7 @@ final class PlanDraft {
         services.put(shortName(after.name()), after.spec());
     }
 
-    /** Adds a service that stays as it is. */
+    /** Adds an unchanged service. */
     void keep(Service live, PlanStep.Keep.Reason reason) {
         var running = state.spec(live);
         planned.add(new PlannedService(Optional.of(live), Optional.of(running), live, running));
@@ -150,7 +156,7 @@ final class PlanDraft {
         steps.add(new PlanStep.Keep(Subject.of(live), reason));
     }
 
-    /** One more than any version of the service that is still known anywhere. */
+    /** Returns a version higher than any version of the service that is still referenced. */
     SpecVersion nextVersion(Service live) {
         if (highest.isEmpty()) {
             state.specs().keys().forEach(key -> highest.put(key.service(), key.version()));

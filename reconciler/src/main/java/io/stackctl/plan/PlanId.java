@@ -7,11 +7,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /*
- * The id covers every field of every service, environment values among them, and it is shown to people and kept in build
- * logs. So it is keyed like the versions of secrets: without the cluster's key nobody can try likely passwords against
- * it.
+ * The ID covers every field of every service, including environment values, and it appears in output and build logs. It
+ * is therefore keyed, like secret versions, so that it cannot be used to guess passwords without the cluster's key.
  */
-/** A short name for what a plan would do, on the objects that it was made from. */
+/** Computes a short fingerprint of a plan and the objects that it is based on. */
 final class PlanId {
     private static final int SHOWN_BYTES = 8;
     private static final byte[] NO_KEY = new byte[32];
@@ -52,7 +51,7 @@ final class PlanId {
             });
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java runtime has HmacSHA256", e);
+            throw new IllegalStateException("HmacSHA256 is not available in this Java runtime", e);
         }
     }
 }

@@ -6,38 +6,38 @@ import java.util.List;
 public sealed interface PlanStep {
     Subject subject();
 
-    /** It is made. {@code tasks}: how many it starts, for services. */
+    /** The object is created. For a service, {@code tasks} is the number of tasks that start. */
     record Create(Subject subject, int tasks) implements PlanStep {}
 
-    /** Fields of it change. */
+    /** Fields of the object change. */
     record Change(Subject subject, List<FieldChange> fields, Effect effect) implements PlanStep {
         public Change {
             fields = List.copyOf(fields);
         }
     }
 
-    /** A secret or config gets other content. {@code usedBy}: services, by name. */
+    /** A secret or config gets new content. {@code usedBy} lists the names of the services that use it. */
     record NewVersion(Subject subject, String before, String after, List<String> usedBy) implements PlanStep {
         public NewVersion {
             usedBy = List.copyOf(usedBy);
         }
     }
 
-    /** It stays as it is. */
+    /** The object is unchanged. */
     record Keep(Subject subject, Keep.Reason reason) implements PlanStep {
-        /** Why an object stays. */
+        /** Why an object is kept. */
         public enum Reason {
             UNCHANGED,
-            /** It is not in the files any more, and pruning was not asked for. */
+            /** The object is no longer in the compose files, but pruning was not requested. */
             LEFT_FILE
         }
     }
 
-    /** It goes. {@code tasks}: how many stop, for services. */
+    /** The object is removed. For a service, {@code tasks} is the number of tasks that stop. */
     record Remove(Subject subject, int tasks, Remove.Reason reason) implements PlanStep {
-        /** Why an object goes. */
+        /** Why an object is removed. */
         public enum Reason {
-            /** It is not in the files any more; it goes when the rest has settled. */
+            /** The object is no longer in the compose files. It is removed once the rest has settled. */
             PRUNED,
             STACK_REMOVED
         }

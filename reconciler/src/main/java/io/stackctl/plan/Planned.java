@@ -2,16 +2,16 @@ package io.stackctl.plan;
 
 import java.util.List;
 
-/** What became of a request to plan: a plan, or everything that stands against it. */
+/** The result of planning: a plan, or all reasons for refusing it. */
 public sealed interface Planned {
     record Accepted(StackPlan plan) implements Planned {}
 
-    /** {@code reasons}: never empty. */
+    /** {@code reasons} is never empty. */
     record Refused(List<Refusal> reasons) implements Planned {
         public Refused {
             reasons = List.copyOf(reasons);
             if (reasons.isEmpty()) {
-                throw new IllegalArgumentException("a refusal has a reason");
+                throw new IllegalArgumentException("a refusal must have a reason");
             }
         }
     }

@@ -6,12 +6,12 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.Optional;
 
 /**
- * A service of the files as it would be.
+ * A service as planned.
  *
- * @param before the service as it is, if there is one
- * @param liveSpec its spec
- * @param after as it would be; the same as before when nothing changes
- * @param spec that it would have, with all references pinned
+ * @param before the existing service, if any
+ * @param liveSpec the existing service's spec
+ * @param after the planned service; equal to {@code before} if nothing changes
+ * @param spec the planned spec, with all references pinned
  */
 record PlannedService(Optional<Service> before, Optional<ServiceSpec> liveSpec, Service after, ServiceSpec spec) {
     static PlannedService created(Service service, ServiceSpec spec) {
@@ -22,7 +22,7 @@ record PlannedService(Optional<Service> before, Optional<ServiceSpec> liveSpec, 
         return new PlannedService(Optional.of(live), Optional.of(state.spec(live)), after, spec);
     }
 
-    /** The service gets another spec version. */
+    /** Whether the service gets a different spec version. */
     boolean moves() {
         return before.isEmpty() || !before.get().version().equals(after.version());
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What stands against the addresses that a user chose for a network. Every node that has the network has its subnet, so no
- * other network may have a part of it; and a node whose own address lay in it would lose its way to the others.
+ * Validates the subnet that a user configured for a network. Every node on the network routes that subnet locally, so
+ * it must not overlap another network, and a node whose own address is in it would lose its route to the other nodes.
  */
 final class PoolCheck {
     private static final int LARGEST = 8;
@@ -34,18 +34,18 @@ final class PoolCheck {
     private static Optional<String> inItself(NetworkSpec.Pool pool) {
         var subnet = pool.subnet();
         if (subnet.prefix() < LARGEST || subnet.prefix() > SMALLEST) {
-            return Optional.of("subnet %s must have a prefix of %d to %d".formatted(subnet, LARGEST, SMALLEST));
+            return Optional.of("subnet %s must have a prefix length between %d and %d".formatted(subnet, LARGEST, SMALLEST));
         }
         long first = subnet.base().unsigned() >>> 24;
         if (first == 0 || first == LOOPBACK || first >= MULTICAST) {
-            return Optional.of("subnet %s is not for networks: take one of 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
+            return Optional.of("subnet %s cannot be used for a network: use a subnet of 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
                     .formatted(subnet));
         }
         return pool.gateway()
                 .filter(gateway -> !subnet.contains(gateway)
                         || gateway.equals(subnet.base())
                         || gateway.equals(subnet.broadcast()))
-                .map(gateway -> "no matching subnet for gateway %s: %s has the addresses %s to %s"
+                .map(gateway -> "no matching subnet for gateway %s: the host addresses of %s are %s to %s"
                         .formatted(
                                 gateway,
                                 subnet,
@@ -53,26 +53,29 @@ final class PoolCheck {
                                 subnet.broadcast().plus(-1)))
                 .or(() -> pool.range()
                         .filter(range -> range.prefix() < subnet.prefix() || !subnet.contains(range.base()))
-                        .map(range -> "no matching subnet for range %s: it is no part of %s".formatted(range, subnet)));
+                        .map(range -> "no matching subnet for range %s: it is not within %s".formatted(range, subnet)));
     }
 
     private static Optional<String> betweenNodes(ClusterState state, Subnet subnet) {
         var range = state.settings().dataPathRange();
         return subnet.overlaps(range)
                 ? Optional.of(
-                        "subnet %s overlaps %s, by which nodes pass on what comes to published ports; choose another one"
+                        "subnet %s overlaps %s, which nodes use for the routing mesh; choose a different subnet"
                                 .formatted(subnet, range))
                 : Optional.empty();
     }
 
-    /** Those on their way out keep their addresses until their last task has ended; the new network waits for that. */
+    /**
+     * Networks that are being removed are ignored. They keep their subnet until their last task has ended, and the new
+     * network waits for that.
+     */
     private static Optional<String> withNetworks(ClusterState state, NetworkSpec spec, Subnet subnet) {
         return Owners.networks(state)
                 .filter(other -> !other.name().equals(spec.name()))
                 .flatMap(other -> subnet(other)
                         .filter(subnet::overlaps)
                         .map(taken ->
-                                "subnet %s overlaps network \"%s\" (%s); choose another one, or none and the cluster does"
+                                "subnet %s overlaps network \"%s\" (%s); choose a different subnet, or omit it to have one allocated"
                                         .formatted(subnet, other.name(), taken))
                         .stream())
                 .findFirst();
@@ -85,13 +88,13 @@ final class PoolCheck {
                         .filter(subnet::contains)
                         .or(() -> node.description().networks().addressIn(subnet))
                         .map(own ->
-                                "subnet %s holds the address of node %s (%s), which others would not reach any more; choose another one"
+                                ("subnet %s contains the address of node %s (%s), which would become unreachable from other " + "nodes; choose a different subnet")
                                         .formatted(subnet, node.description().hostname(), own))
                         .stream())
                 .findFirst();
     }
 
-    /** What nodes do not reach any more once they have the network; empty when it is nothing. */
+    /** Warns if the network would hide a destination that a node currently has a route to. */
     static Optional<String> warning(ClusterState state, NetworkSpec spec) {
         return spec.pools().stream()
                 .findFirst()
@@ -100,7 +103,7 @@ final class PoolCheck {
                         .values()
                         .flatMap(node -> node.description().networks().routeInto(subnet).stream()
                                 .map(route ->
-                                        "network %s: subnet %s overlaps %s, which node %s has a route to: what has these addresses there is not reached by nodes with the network"
+                                        ("network %s: subnet %s overlaps %s, which node %s has a route to: hosts in the overlapping " + "range will be unreachable from nodes on this network")
                                                 .formatted(
                                                         spec.name(),
                                                         subnet,
@@ -109,7 +112,7 @@ final class PoolCheck {
                         .findFirst());
     }
 
-    /** The one it has, or will get when the allocator comes to it. */
+    /** The network's allocated subnet, or else its configured subnet. */
     private static Optional<Subnet> subnet(Network network) {
         return network.subnet()
                 .or(() -> network.spec().pools().stream()
@@ -117,7 +120,7 @@ final class PoolCheck {
                         .findFirst());
     }
 
-    /** Where other nodes reach it, HOST:PORT; empty where that is no IPv4 address. */
+    /** The host part of the node's HOST:PORT address; empty if it is not an IPv4 address. */
     private static Optional<Ipv4Address> address(Node node) {
         return Ipv4Address.parse(List.of(node.status().address().split(":", 2)).getFirst());
     }

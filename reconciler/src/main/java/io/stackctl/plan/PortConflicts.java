@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Published ports are unique in the cluster. Several services may publish the same one in host mode; the scheduler keeps their tasks apart. */
+/**
+ * Checks that published ports are unique in the cluster. Several services may publish the same port in host mode,
+ * because the scheduler keeps their tasks apart.
+ */
 final class PortConflicts {
     private final PlanDraft draft;
     private final TreeMap<Integer, List<Held>> held = new TreeMap<>();
@@ -21,7 +24,9 @@ final class PortConflicts {
         this.draft = draft;
     }
 
-    /** Refuses conflicts. A service that the same plan prunes is removed at once if another one takes its port. */
+    /**
+     * Refuses conflicts. A service that the same plan prunes is removed immediately if another service takes its port.
+     */
     static void check(PlanDraft draft) {
         var conflicts = new PortConflicts(draft);
         var planned = new TreeSet<ServiceId>();
@@ -57,7 +62,7 @@ final class PortConflicts {
     private void check(Service service) {
         for (var port : service.ports()) {
             var others = port.published().map(held::get).orElse(List.of());
-            // Also in host mode: the new tasks could not be placed beside those of the pruned service.
+            // This also applies in host mode: the new tasks could not be placed next to the pruned service's tasks.
             others.stream()
                     .filter(other -> other.pruned() && port.overlaps(other.port()))
                     .forEach(this::displace);

@@ -19,14 +19,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The services that start before a pre-deploy command, because its service depends on them and they are stopped, or new: no settled revision has
- * them. Every other service keeps running unchanged until the commands have succeeded.
+ * The services that must start before a pre-deploy command, because the command's service depends on them and they are
+ * stopped or new (in no settled revision). Every other service keeps running unchanged until the commands have
+ * succeeded.
  */
 public final class PreDeployDependencies {
     private final Release release;
     private final ClusterState state;
 
-    /** {@code release}: one whose revision waits. */
+    /** {@code release} must have a revision that is waiting for pre-deploy commands. */
     public PreDeployDependencies(Release release) {
         this.release = release;
         this.state = release.cluster();
@@ -38,14 +39,17 @@ public final class PreDeployDependencies {
                 .isEmpty();
     }
 
-    /** Whether the revision creates the service. One that is absent otherwise was removed, and stays removed. */
+    /** Whether the revision creates the service. Any other absent service was removed, and stays removed. */
     static boolean awaitsCreation(Release release, SpecKey key) {
         return key.version().equals(SpecVersion.FIRST)
                 && isNew(release, key)
                 && !release.cluster().services().contains(key.service());
     }
 
-    /** What the command of the service waits for. It runs only once, so a dependency must serve, not merely have started. */
+    /**
+     * The dependencies that the service's command waits for. The command runs only once, so a dependency must be
+     * serving, not merely started.
+     */
     Optional<Dependencies> awaitedBy(SpecKey service) {
         var awaited = new TreeMap<String, Condition>();
         dependencies(service)
@@ -63,7 +67,7 @@ public final class PreDeployDependencies {
         return reachable(service).stream().filter(key -> pending(key) && blocked(key));
     }
 
-    /** Whether that service of the stack is still to be started, so that a command must not take its present state for granted. */
+    /** Whether the named service has yet to be started, so that a command must not rely on its current state. */
     public boolean notStarted(String shortName) {
         return key(shortName).filter(key -> pending(key) && !blocked(key)).isPresent();
     }

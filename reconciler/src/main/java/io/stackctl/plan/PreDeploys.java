@@ -16,8 +16,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Plans the first half of a deploy with pre-deploy commands. Its transaction stores the specs, networks and contents of the revision and creates
- * a job for each command, but changes none of the stack's services. {@link WaitingRevision} is the second half.
+ * Plans the first half of a deploy with pre-deploy commands. Its transaction stores the revision's specs, networks,
+ * secrets and configs and creates a job for each command, but changes none of the stack's services. {@link
+ * WaitingRevision} plans the second half.
  */
 final class PreDeploys {
     private static final String SUFFIX = "-pre-deploy";
@@ -35,7 +36,7 @@ final class PreDeploys {
                 .toList();
     }
 
-    /** The usual name of the job that runs the service's command. */
+    /** The default name of the job that runs the service's command. */
     static String name(String service) {
         return name(service, SUFFIX);
     }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What the scheduler would make of a plan on the nodes as they are now. */
+/** Previews how the scheduler would place a plan's tasks on the current nodes. */
 final class Previews {
     private final PlanDraft draft;
     private final ClusterState after;
@@ -28,7 +28,7 @@ final class Previews {
         this.after = after;
     }
 
-    /** The steps, with a word on updates that cannot start the new task first. */
+    /** Returns the steps, marking the start-first updates that must stop the old task first. */
     static List<PlanStep> steps(PlanDraft draft, ClusterState after) {
         var previews = new Previews(draft, after);
         return draft.steps.stream().map(previews::step).toList();
@@ -74,7 +74,7 @@ final class Previews {
         return new PlacementPreview(nodes(placements), waiting(placements));
     }
 
-    /** The tasks that would be new; those that they take the place of are off the loads. */
+    /** Returns the tasks that would be created, and removes the tasks that they replace from the loads. */
     private Group group(NodeLoads loads, PlannedService planned) {
         var live = TaskCounts.live(after, planned.after()).toList();
         var staying = new ArrayList<Task>();

@@ -14,13 +14,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a stack owns beside its current revision, because it was pruned or because a rollback went behind its making. It
- * goes when the revision has settled, so that a rollout that fails finds everything in place.
+ * Removes objects that a stack owns but that are not in its current revision, because they were pruned or a rollback
+ * went back to before they existed. They are removed only after the revision has settled, so that a failed rollout
+ * finds everything in place.
  */
 public final class Pruning {
     private Pruning() {}
 
-    /** The changes that take them away, for all stacks; nothing for those whose revision has not settled. */
+    /** Returns the removals for all stacks whose current revision has settled. */
     public static List<Change> removals(ClusterState state, Instant now) {
         var settled = new TreeMap<StackId, StackRevision>();
         var services = new TreeSet<ServiceId>();
@@ -54,7 +55,7 @@ public final class Pruning {
         return changes;
     }
 
-    /** By a revision that one may go back to: its spec is nowhere else. */
+    /** Whether a retained revision references the network. Its spec is stored nowhere else, so a rollback needs it. */
     private static boolean needed(ClusterState state, Network network) {
         return network.stack()
                 .flatMap(id -> state.stacks().get(id))

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
-/** Resolves what services refer to: pins secrets and configs to versions, and finds the networks. */
+/** Resolves the references of services: pins secrets and configs to versions, and checks that networks exist. */
 final class References {
-    /** Networks of the engine itself, which belong to no cluster. */
+    /** The engine's predefined networks, which are not cluster objects. */
     private static final Set<String> PREDEFINED = new TreeSet<>(List.of("host", "none", "bridge", "default"));
 
     private final PlanDraft draft;
@@ -29,7 +29,7 @@ final class References {
         this.configs = configs;
     }
 
-    /** The spec with every reference pinned. What is missing is refused, once for each object. */
+    /** Returns the spec with every reference pinned. Adds one refusal for each missing object. */
     ServiceSpec resolved(ServiceSpec spec) {
         spec.networks().forEach(attachment -> checkNetwork(attachment.network()));
         var container = spec.container();
@@ -91,7 +91,7 @@ final class References {
         return pinned;
     }
 
-    /** What a service is pinned to already stays, however many newer versions there are. */
+    /** An existing pin is kept, even if newer versions exist. */
     private boolean stored(ObjectKind kind, String name, ContentVersion pin) {
         return ContentRow.named(draft.state(), kind, name).stream()
                 .anyMatch(row -> row.version().equals(pin));
@@ -106,7 +106,9 @@ final class References {
                 .map(ContentRow::version);
     }
 
-    /** Of its own contents a stack means the version that it has now, which need not be the newest. */
+    /**
+     * For its own secrets and configs, a stack uses the version in its current revision, which need not be the newest.
+     */
     private boolean inRevision(ContentRow row) {
         return draft.revision()
                 .filter(revision -> revision.secrets().contains(new SecretId(row.id()))
@@ -114,7 +116,7 @@ final class References {
                 .isPresent();
     }
 
-    /** Declared in the files, and refused already for a reason of its own. */
+    /** Whether the object is declared in the compose files, in which case it was already refused for another reason. */
     private boolean declared(ObjectKind kind, String name) {
         return kind == ObjectKind.SECRET
                 ? draft.spec().secrets().stream()

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** One reason for which a request cannot be carried out; nothing was changed. */
+/** One reason that a request was refused. A refused request changes nothing. */
 public sealed interface Refusal {
-    /** What is wrong and what to do, in one sentence for the user. */
+    /** A user-facing sentence that states the problem and the remedy. */
     String sentence();
 
-    /** The name is in use. {@code owner}: the stack it belongs to; empty for an object made on its own. */
+    /** The name is in use. {@code owner} is the stack that owns the object; empty if it belongs to no stack. */
     record NameTaken(Subject subject, Optional<String> owner) implements Refusal {
         @Override
         public String sentence() {
-            return "%s \"%s\" exists already and %s; choose another name"
+            return "%s \"%s\" already exists and %s; choose another name"
                             .formatted(
                                     subject.kind().text(),
                                     subject.name(),
@@ -24,7 +24,7 @@ public sealed interface Refusal {
         }
     }
 
-    /** A command would make what is there already. The first part is Docker's text. */
+    /** The object to create already exists. The first part of the message is Docker's. */
     record AlreadyExists(Subject subject, Optional<String> owner) implements Refusal {
         @Override
         public String sentence() {
@@ -39,7 +39,10 @@ public sealed interface Refusal {
         }
     }
 
-    /** An object that must be there already is not. The text for networks is Docker's, with the command that makes one. */
+    /**
+     * An external object does not exist. The message for networks is Docker's, followed by the command that creates the
+     * network.
+     */
     record ExternalMissing(Subject subject, Optional<String> nearest) implements Refusal {
         @Override
         public String sentence() {
@@ -53,7 +56,7 @@ public sealed interface Refusal {
         }
     }
 
-    /** A command names something that is not there. */
+    /** A command references an object that does not exist. */
     record Unknown(Subject subject, Optional<String> nearest) implements Refusal {
         @Override
         public String sentence() {
@@ -67,9 +70,9 @@ public sealed interface Refusal {
     }
 
     /**
-     * A published port is held by another service. The first part is Docker's text.
+     * Another service already uses a published port. The first part of the message is Docker's.
      *
-     * @param holderLeftFile the other is of the same stack, and its files do not name it any more
+     * @param holderLeftFile whether that service belongs to the same stack but is no longer in its compose files
      */
     record PortTaken(
             String service,
@@ -90,16 +93,15 @@ public sealed interface Refusal {
                 case HOST -> "a host-published port";
             };
             var advice = holderLeftFile
-                    ? "that service has left the file: deploy with --prune, which removes it and gives the port to service"
-                            + " \"%s\""
-                    : "service \"%s\" needs another one";
+                    ? "that service is no longer in the compose file: deploy with --prune to remove it and give the " + "port to service \"%s\""
+                    : "choose a different port for service \"%s\"";
             return "port '%d' is already in use by service '%s' (%s) as %s; "
                             .formatted(port.published().orElse(0), holder, holderId, as)
                     + advice.formatted(service);
         }
     }
 
-    /** A service's kind of mode never changes. */
+    /** A service's mode cannot be changed. */
     record ModeChange(String service, String from, String to) implements Refusal {
         @Override
         public String sentence() {
@@ -109,25 +111,28 @@ public sealed interface Refusal {
         }
     }
 
-    /** A service was changed between the reading of its spec and the sending of the new one. The first part is Docker's. */
+    /**
+     * The service changed between reading its spec and submitting the new spec. The first part of the message is
+     * Docker's.
+     */
     record OutOfSequence(String service) implements Refusal {
         @Override
         public String sentence() {
-            return "update out of sequence: service %s was changed meanwhile; run the command again".formatted(service);
+            return "update out of sequence: service %s was changed concurrently; run the command again".formatted(service);
         }
     }
 
-    /** A service that has had one spec only. The first part is Docker's text. */
+    /** The service has no previous spec. The first part of the message is Docker's. */
     record NoPreviousSpec(String service) implements Refusal {
         @Override
         public String sentence() {
-            return "service %s does not have a previous spec to go back to".formatted(service);
+            return "service %s does not have a previous spec to roll back to".formatted(service);
         }
     }
 
-    /** A name that the engine or the cluster has for a network of its own. The text is Docker's. */
+    /** The name belongs to a predefined network of the engine or the cluster. The message is Docker's. */
     record Predefined(String network, Wish wish) implements Refusal {
-        /** What was asked for. */
+        /** The requested operation. */
         public enum Wish {
             MAKE,
             REMOVE
@@ -142,7 +147,7 @@ public sealed interface Refusal {
         }
     }
 
-    /** The addresses that were asked for cannot be those of a network. */
+    /** The requested addresses are not valid for the network. */
     record UnfitAddresses(String network, String why) implements Refusal {
         @Override
         public String sentence() {
@@ -150,7 +155,7 @@ public sealed interface Refusal {
         }
     }
 
-    /** What was asked for of a network's driver cannot be. */
+    /** A driver option of the network is invalid or unsupported. */
     record UnfitOption(String network, String why) implements Refusal {
         @Override
         public String sentence() {
@@ -158,7 +163,7 @@ public sealed interface Refusal {
         }
     }
 
-    /** A network cannot change while something is on it. */
+    /** A network cannot be changed while it is in use. */
     record NetworkInUse(String network, List<FieldChange> fields, List<String> services) implements Refusal {
         public NetworkInUse {
             fields = List.copyOf(fields);
@@ -168,13 +173,12 @@ public sealed interface Refusal {
         @Override
         public String sentence() {
             var paths = fields.stream().map(FieldChange::path).collect(Collectors.joining(", "));
-            return ("network \"%s\" cannot change (%s) while it is in use by %s; give the network another name, or"
-                            + " remove those services first")
+            return ("network \"%s\" cannot be changed (%s) while it is in use by %s; give the network another " + "name, or remove those services first")
                     .formatted(network, paths, String.join(", ", services));
         }
     }
 
-    /** Something is still needed. The text is Docker's. */
+    /** The object is still in use. The message is Docker's. */
     record InUse(Subject subject, List<String> services) implements Refusal {
         public InUse {
             services = List.copyOf(services);
@@ -191,11 +195,11 @@ public sealed interface Refusal {
         }
     }
 
-    /** A kept revision of a stack would lose what a rollback needs. */
+    /** A retained stack revision needs the object for a rollback. */
     record NeededByRevision(Subject subject, String stack, long revision) implements Refusal {
         @Override
         public String sentence() {
-            return "%s '%s' belongs to stack \"%s\", and its revision %d needs it; it goes with the stack"
+            return ("%s '%s' belongs to stack \"%s\" and is needed by its revision %d; it is removed together " + "with the stack")
                     .formatted(subject.kind().text(), subject.name(), stack, revision);
         }
     }
@@ -204,14 +208,14 @@ public sealed interface Refusal {
     record ContentMissing(Subject subject) implements Refusal {
         @Override
         public String sentence() {
-            return "the content of %s \"%s\" did not come with the request; deploy again"
+            return "the content of %s \"%s\" is missing from the request; deploy again"
                     .formatted(subject.kind().text(), subject.name());
         }
     }
 
-    /** Some tasks of a service can run on no node of the cluster, however empty it is. */
+    /** Some tasks of a service cannot run on any node, even an empty node. */
     record Unplaceable(String service, int possible, int wanted, List<NodeReason> reasons) implements Refusal {
-        /** Why one node is out. */
+        /** Why one node was rejected. */
         public record NodeReason(String node, String reason) {}
 
         public Unplaceable {
@@ -224,17 +228,16 @@ public sealed interface Refusal {
         }
     }
 
-    /** What would be done is not what was reviewed. {@code now}: the id of the plan that would be carried out. */
+    /** The current plan differs from the reviewed plan. {@code now} is the ID of the current plan. */
     record StalePlan(String stack, String reviewed, String now) implements Refusal {
         @Override
         public String sentence() {
-            return ("plan %s of stack \"%s\" is stale: the files, the options, an image or the cluster changed since it"
-                            + " was made (the plan is now %s); nothing was changed, review it again with diff")
+            return ("plan %s of stack \"%s\" is stale: the files, the options, an image or the cluster changed " + "since it was created (the plan is now %s); nothing was changed, review it again with " + "stackctl diff")
                     .formatted(reviewed, stack, now);
         }
     }
 
-    /** What an earlier deploy needs to have run, such as a migration, has not ended. */
+    /** A pre-deploy command of an earlier deploy, such as a migration, has not finished. */
     record PreDeployRuns(String stack, long revision) implements Refusal {
         @Override
         public String sentence() {
@@ -257,12 +260,12 @@ public sealed interface Refusal {
     record PreDeployIsFixed(String service) implements Refusal {
         @Override
         public String sentence() {
-            return "service %s runs an x-pre-deploy command and cannot be changed; remove it to fail the deploy, or deploy again with another command"
+            return ("service %s runs an x-pre-deploy command and cannot be changed; remove it to fail the deploy, " + "or deploy again with a different command")
                     .formatted(service);
         }
     }
 
-    /** A rollback to a revision that is not kept. {@code kept}: the numbers that are. */
+    /** The rollback target is not a retained revision. {@code kept} lists the retained revision numbers. */
     record UnknownRevision(String stack, long revision, List<Long> kept) implements Refusal {
         public UnknownRevision {
             kept = List.copyOf(kept);
@@ -270,7 +273,7 @@ public sealed interface Refusal {
 
         @Override
         public String sentence() {
-            return "stack \"%s\" has no revision %d; kept are: %s"
+            return "stack \"%s\" has no revision %d; available revisions: %s"
                     .formatted(
                             stack,
                             revision,
@@ -278,21 +281,20 @@ public sealed interface Refusal {
         }
     }
 
-    /** A rollback, and no earlier revision that settled. */
+    /** There is no earlier settled revision to roll back to. */
     record NothingToGoBackTo(String stack) implements Refusal {
         @Override
         public String sentence() {
-            return ("stack \"%s\" has no earlier revision that settled; history shows what there is, --to takes any of"
-                            + " its numbers")
+            return ("stack \"%s\" has no earlier settled revision to roll back to; list its revisions with " + "stackctl history, and choose one with --to")
                     .formatted(stack);
         }
     }
 
-    /** A rollback to a revision that needs what is not there any more. */
+    /** The rollback target needs an object that no longer exists. */
     record RevisionNeeds(String stack, long revision, Subject missing) implements Refusal {
         @Override
         public String sentence() {
-            return "revision %d of stack \"%s\" needs %s, which is not there any more; nothing was changed"
+            return "revision %d of stack \"%s\" needs %s, which no longer exists; nothing was changed"
                     .formatted(revision, stack, missing);
         }
     }

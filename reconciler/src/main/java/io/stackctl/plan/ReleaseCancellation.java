@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ends a release while its pre-deploy commands run. No service has changed, so the stack returns to the revision before it, even if that one has
- * not settled: a held canary stays held. Dependencies that were created for the commands are removed.
+ * Cancels a release while its pre-deploy commands are running. No service has changed, so the stack returns to the
+ * previous revision even if it has not settled: a held canary stays held. Dependencies that were created for the
+ * commands are removed.
  */
 public final class ReleaseCancellation {
     private ReleaseCancellation() {}
@@ -29,8 +30,8 @@ public final class ReleaseCancellation {
     }
 
     /**
-     * Commands that have started run to their end; the others are removed. Without an earlier revision, the release stays failed and its dependencies
-     * keep running.
+     * Commands that have started run to completion; the others are removed. Without an earlier revision, the release
+     * stays failed and its dependencies keep running.
      */
     public static List<Change> failed(Release release, String why, Instant now, Ids ids) {
         var revision = release.revision();
@@ -50,8 +51,7 @@ public final class ReleaseCancellation {
             changes.add(new Change.PutStack(stack));
             return changes;
         }
-        var message = "revision " + revision.number() + " failed: " + why + "; revision "
-                + base.get().number() + " was not touched";
+        var message = "revision " + revision.number() + " failed: " + why + "; revision " + base.get().number() + " was left unchanged";
         var context = new PlanContext(now, ids, revision.author(), message, Optional.empty());
         var draft = PlanDraft.ofRevision(release.cluster(), stack, new DeployOptions(false, true), context);
         restore(

@@ -15,8 +15,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Undoes an unfinished release: the services that it changed return to the last settled revision. What an operator did meanwhile stays: replica
- * counts, removals, and changes to other services.
+ * Undoes an unfinished release: the services that it changed return to the last settled revision. Changes that an
+ * operator made in the meantime are kept: replica counts, removals, and changes to other services.
  */
 public final class ReleaseUndo {
     private final RevisionPlanner planner;
@@ -38,12 +38,13 @@ public final class ReleaseUndo {
         return new ReleaseUndo(planner, release, why, true).plan();
     }
 
-    /** For a release that failed and has a fallback. As for a detached deploy, tasks that cannot be placed wait. */
+    /**
+     * For a release that failed and has a fallback. As in a detached deploy, tasks that cannot be placed stay pending.
+     */
     public static Planned automatic(Release release, Instant now, Ids ids, Birth born) {
         long failed = release.revision().number();
         long target = release.fallback().orElseThrow().number();
-        var message = "revision " + failed + " failed"
-                + cause(release).map(cause -> ": " + cause).orElse("") + "; back on revision " + target;
+        var message = "revision " + failed + " failed" + cause(release).map(cause -> ": " + cause).orElse("") + "; rolled back to revision " + target;
         var context = new PlanContext(now, ids, release.revision().author(), message, Optional.empty());
         var planner = new RevisionPlanner(
                 PlanDraft.ofRevision(release.cluster(), release.stack(), new DeployOptions(true, true), context), born);
@@ -64,7 +65,7 @@ public final class ReleaseUndo {
         var target = release.fallback().orElseThrow();
         target.services().values().forEach(this::restore);
         for (var live : planner.unplanned()) {
-            // The job of a release that failed later stays for its output.
+            // The pre-deploy job of a release that failed later is kept for its logs.
             if (!live.preDeploy()
                     || requested
                     || planner.draft.services.containsKey(planner.draft.shortName(live.name()))) {
@@ -124,7 +125,7 @@ public final class ReleaseUndo {
         return scaled ? before.withMode(running.mode()) : before;
     }
 
-    /** A failed service keeps its reason while it is removed, for clients that wait. */
+    /** A failed service keeps its failure reason while it is being removed, for clients that are waiting on it. */
     private void remove(Service live) {
         planner.remove(live, true);
         var now = planner.draft.context().now();
@@ -139,7 +140,7 @@ public final class ReleaseUndo {
 
     private record Cause(Instant at, String text) {}
 
-    /** The service that failed last. In state stored by b0a0f09 it is rolling back already. */
+    /** The reason of the service that failed last. In state stored by b0a0f09, that service is already rolling back. */
     private static Optional<String> cause(Release release) {
         return release.revision().services().entrySet().stream()
                 .flatMap(entry -> release

@@ -4,7 +4,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.ServiceSpec;
 
-/** Whether a task that runs one spec must be replaced to follow another. */
+/** Decides whether a spec change requires replacing a task. */
 final class Replacement {
     private Replacement() {}
 
@@ -12,7 +12,7 @@ final class Replacement {
         return !wanted.keepsTasksOf(running);
     }
 
-    /** The same for a task on that node, where it may also not be allowed any more. */
+    /** Also considers whether the new constraints still allow the task's node. */
     static boolean needed(ServiceSpec running, ServiceSpec wanted, Node node) {
         return needed(running, wanted)
                 || (!running.placement().equals(wanted.placement())

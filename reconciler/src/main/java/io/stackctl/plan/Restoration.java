@@ -9,21 +9,21 @@ import io.stackctl.cluster.StackRevision;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What it takes to bring the services of a stack back to a revision that is kept, asked for or not. */
+/** The action needed to return one service of a stack to a retained revision, in a manual or automatic rollback. */
 public sealed interface Restoration {
-    /** In the revision, without the stack's name. */
+    /** The service's name in the revision, without the stack prefix. */
     String shortName();
 
-    /** It runs just that; {@code key} may be a later version with the same spec. */
+    /** The service already runs the revision's spec. {@code key} may be a later version with the same spec. */
     record There(String shortName, Service live, SpecKey key) implements Restoration {}
 
-    /** It runs something else. */
+    /** The service runs a different spec. */
     record Back(String shortName, Service live, SpecKey key) implements Restoration {}
 
-    /** It was taken away since. */
+    /** The service has since been removed. */
     record Missing(String shortName, SpecKey key) implements Restoration {}
 
-    /** For each service of the revision, in the order of their names. */
+    /** Returns the action for each service of the revision, in name order. */
     static List<Restoration> of(ClusterState state, StackRevision target) {
         var all = new ArrayList<Restoration>();
         target.services().forEach((name, key) -> all.add(of(state, name, key)));
@@ -42,7 +42,9 @@ public sealed interface Restoration {
                 .orElseGet(() -> new Missing(name, key));
     }
 
-    /** The stack with the revision that restores an older one, and as many kept as before, or as usual. */
+    /**
+     * Adds the restoring revision to the stack, retaining as many revisions as before and at least the default number.
+     */
     static Stack revised(Stack stack, StackRevision restoring) {
         int keep = Math.max(stack.revisions().size(), Limits.STACK_REVISIONS);
         return stack.withRevisions(Revisions.with(stack.revisions(), restoring, keep));

@@ -21,9 +21,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Plans services towards specs that are stored already: for a rollback, an abort, and the second half of a deploy with pre-deploy commands. Its
- * plans pass the same {@link ServiceChecks} as a deploy's. A deploy checks names and references while it resolves the file; stored specs are
- * resolved, so this class checks that what they name is still free or still exists.
+ * Plans services toward specs that are already stored: for a rollback, an abort, and the second half of a deploy with
+ * pre-deploy commands. Its plans pass the same {@link ServiceChecks} as a deploy's. A deploy checks names and
+ * references while it resolves the compose file. Stored specs are already resolved, so this class checks that their
+ * names are still free and their references still exist.
  */
 final class RevisionPlanner {
     final PlanDraft draft;
@@ -40,7 +41,7 @@ final class RevisionPlanner {
         this.now = draft.context().now();
     }
 
-    /** Moves the service back to a stored spec, or to a new version if {@code spec} differs from the stored one. */
+    /** Rolls the service back to a stored spec, or to a new version if {@code spec} differs from the stored spec. */
     void rollBack(Service live, SpecKey key, ServiceSpec spec, String why, boolean start) {
         var running = state.spec(live);
         boolean stored = key.service().equals(live.id()) && state.spec(key).equals(spec);
@@ -56,7 +57,7 @@ final class RevisionPlanner {
                                 Effects.of(state, live, running, spec)));
     }
 
-    /** Leaves the spec as it is. {@code start}: a stopped service gets its tasks back. */
+    /** Leaves the spec unchanged. If {@code start} is set, starts a stopped service. */
     void keep(Service live, String why, boolean start) {
         if (start && live.stopped()) {
             var spec = state.spec(live);
@@ -67,7 +68,7 @@ final class RevisionPlanner {
         }
     }
 
-    /** Creates a service that was removed again, with the registry credentials that it had. */
+    /** Recreates a removed service, with its previous registry credentials. */
     void recreate(SpecKey key, String why) {
         var spec = state.spec(key);
         var service = draft.newService(draft.newKey(), spec, rollback(spec, why));
@@ -77,7 +78,10 @@ final class RevisionPlanner {
                 new PlanStep.Create(new Subject(ObjectKind.SERVICE, spec.name()), TaskCounts.wanted(state, spec)));
     }
 
-    /** Both services have the same name, to which the credentials are sealed. The heir's own are newer, and stay. */
+    /**
+     * Both services have the same name, to which the encrypted credentials are bound. The new service's own credentials
+     * are newer and take precedence.
+     */
     void inheritLogins(ServiceId from, ServiceId heir) {
         state.logins().get(from).filter(_ -> !from.equals(heir)).ifPresent(known -> {
             var registries = new TreeMap<>(known.registries());
@@ -86,7 +90,10 @@ final class RevisionPlanner {
         });
     }
 
-    /** The stack's service of the spec's name, which may have been recreated since. Empty if there is none, or its mode cannot become the spec's. */
+    /**
+     * The stack's service with the spec's name, which may have been recreated since. Empty if there is none, or if its
+     * mode differs from the spec's.
+     */
     Optional<Service> counterpart(SpecKey key) {
         var spec = state.spec(key);
         return state.services()
@@ -107,7 +114,7 @@ final class RevisionPlanner {
                 .toList();
     }
 
-    /** {@code atOnce}: otherwise it is pruned when the revision has settled. */
+    /** Unless {@code atOnce} is set, the service is pruned when the revision has settled. */
     void remove(Service live, boolean atOnce) {
         if (atOnce) {
             draft.changes.add(new Change.PutService(live.onTheWayOut(now)));
@@ -118,7 +125,7 @@ final class RevisionPlanner {
         }
     }
 
-    /** Runs all checks and returns their refusals. {@code revision}: the one whose specs are planned. */
+    /** Runs all checks and returns their refusals. {@code revision} is the revision whose specs are planned. */
     List<Refusal> check(long revision) {
         var missing = new TreeSet<Subject>();
         var after = state.with(draft.changes);
@@ -168,7 +175,7 @@ final class RevisionPlanner {
                 draft.spec().name(), "", from, to, draft.steps, List.of(), PlacementPreview.NOTHING, draft.changes));
     }
 
-    /** Those of the old revision, and those that replaced one of them under its name. */
+    /** The networks of the old revision, and networks that have since replaced them under the same name. */
     private List<NetworkId> networks(StackRevision target) {
         var used = new TreeSet<String>();
         target.services()

@@ -8,11 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The revisions that a stack keeps. */
+/** Maintains the revision history of a stack. */
 final class Revisions {
     private Revisions() {}
 
-    /** With one more, which supersedes one that was still rolling; those too many go, oldest first. */
+    /**
+     * Appends a revision, which supersedes any revision still rolling out, and drops the oldest revisions beyond the
+     * limit.
+     */
     static List<StackRevision> with(List<StackRevision> before, StackRevision next, int keep) {
         var revisions = new ArrayList<StackRevision>();
         for (var revision : before) {
@@ -25,20 +28,22 @@ final class Revisions {
         return kept(revisions, keep);
     }
 
-    /** The stack with its current revision as it is now. */
+    /** Returns the stack with its current revision replaced. */
     static Stack replaced(Stack stack, StackRevision current) {
         var revisions = new ArrayList<>(stack.revisions());
         revisions.set(revisions.size() - 1, current);
         return stack.withRevisions(revisions);
     }
 
-    /** The newest ones, and in any case the newest that settled: it is where an automatic rollback goes. */
+    /**
+     * Keeps the newest revisions, and always the newest settled revision, which is the target of an automatic rollback.
+     */
     private static List<StackRevision> kept(List<StackRevision> revisions, int keep) {
         var settled = revisions.reversed().stream()
                 .filter(revision -> revision.result() == StackRevision.Result.SETTLED)
                 .findFirst();
         var kept = new ArrayList<>(revisions);
-        // A revision that waits returns to the one before it if a pre-deploy command fails.
+        // A waiting revision returns to its predecessor if a pre-deploy command fails.
         int needed = Math.min(revisions.size(), revisions.getLast().waits() ? 2 : 1);
         if (settled.filter(fallback -> dropsServiceOf(fallback, revisions.getLast()))
                 .isPresent()) {

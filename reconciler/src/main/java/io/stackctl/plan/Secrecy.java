@@ -4,16 +4,16 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Whether a value should not be shown in a plan. A guess from the name and the look of the value: what it takes for a
- * secret is only left out of the output, nothing else depends on it.
+ * Decides whether to mask a value in a plan. This is a heuristic based on the value's name and form, and it affects
+ * only the output.
  */
 final class Secrecy {
     private static final Pattern NAME = Pattern.compile(
             "PASSW|PASSPHRASE|SECRET|TOKEN|CREDENTIAL|PRIVATE|API_?KEY|ACCESS_?KEY|SIGNING_?KEY|(^|_)(PASS|PWD|KEY|SALT|DSN)$");
 
     /**
-     * A user and a password in an address, such as {@code postgres://app:pw@db/app}, or among options, such as {@code pass=} of a
-     * network drive.
+     * Credentials in a URL, such as {@code postgres://app:pw@db/app}, or in options, such as {@code pass=} of a network
+     * mount.
      */
     private static final Pattern VALUE = Pattern.compile(
             "://[^/@:\\s]*+:[^/@\\s]++@|-----BEGIN |(?i:(password|passwd|passphrase|pwd|token|secret|(?<![a-z])pass)[=:])");

@@ -13,11 +13,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What becomes of a service under another spec.
+ * Computes the state of a service after a spec change.
  *
- * @param deploys as a part of a stack whose files are deployed; otherwise by itself
- * @param canary of that deploy
- * @param born of its rollouts
+ * @param deploys true for a stack deploy, false for a change to a single service
+ * @param canary the canary size of the deploy
+ * @param born the start position of the resulting rollouts
  */
 record ServiceMove(ClusterState state, boolean deploys, Optional<CanarySize> canary, Instant now, Birth born) {
     static ServiceMove of(PlanDraft draft) {
@@ -34,7 +34,10 @@ record ServiceMove(ClusterState state, boolean deploys, Optional<CanarySize> can
                 Progress.Direction.FORWARD, now, born, TaskCounts.wanted(state, spec), Optional.empty());
     }
 
-    /** Files say what runs: their deploy starts what was stopped. A service that is changed by itself stays as it is. */
+    /**
+     * A deploy starts a stopped service, because the compose files define what runs. A change to a single service
+     * leaves it stopped.
+     */
     boolean starts(Service live) {
         return live.stopped() && deploys;
     }
@@ -43,7 +46,7 @@ record ServiceMove(ClusterState state, boolean deploys, Optional<CanarySize> can
         return live.started(rolling(wanted), now).withCanary(Optional.empty());
     }
 
-    /** A rollout that stands still goes on, and one that is held back does so where the deploy allows it more. */
+    /** A paused rollout resumes. A held canary resumes only if the deploy allows it more slots. */
     boolean resumes(Service live, ServiceSpec wanted) {
         boolean allowsMore = live.canary().isPresent()
                 && canary(live, wanted, false)
@@ -59,7 +62,7 @@ record ServiceMove(ClusterState state, boolean deploys, Optional<CanarySize> can
         return live.with(rolling(wanted)).withCanary(canary(live, wanted, false));
     }
 
-    /** Where only the managers' part differs there is nothing to roll, unless a rollout is on its way already. */
+    /** A change that replaces no task needs no rollout, unless one is already in progress. */
     Service moved(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
         boolean replaces = Replacement.needed(running, wanted);
         var progress = switch (live.progress()) {
@@ -80,7 +83,10 @@ record ServiceMove(ClusterState state, boolean deploys, Optional<CanarySize> can
         return starts(live) ? started(moved, wanted) : moved;
     }
 
-    /** What is changed by itself, in place, leaves a canary as it is; files and new tasks come with their own word on it. */
+    /**
+     * An in-place change to a single service keeps its canary. A deploy, or a change that replaces tasks, sets its own
+     * canary size.
+     */
     private Optional<Integer> canary(Service live, ServiceSpec wanted, boolean replaces) {
         if (wanted.mode().job()) {
             return Optional.empty(); // A job serves no clients, and other services may wait for all of its tasks.

@@ -19,25 +19,25 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What users do to services beside giving them another spec: the number of tasks stays in the spec, whatever is done here. */
+/** Plans the service operations that do not change the spec. The spec keeps its replica count throughout. */
 public final class ServiceOperations {
-    /** One of them. */
+    /** The available operations. */
     public enum Operation {
-        /** It has no tasks from now on, and its jobs begin no run. */
+        /** Removes the service's tasks and starts no further runs. */
         STOP,
-        /** It has as many as before again. */
+        /** Restores the previous number of tasks. */
         START,
-        /** Its update, or its way back, replaces no more tasks for now. */
+        /** Pauses the service's update or rollback. */
         PAUSE,
-        /** What was paused goes on, as far as a canary lets it. */
+        /** Resumes a paused update or rollback, up to the canary size. */
         RESUME,
-        /** Its update may go on to all tasks. */
+        /** Extends a canary update to all tasks. */
         PROMOTE
     }
 
     private ServiceOperations() {}
 
-    /** The changes that do it to all of the services; none for those that are so already. */
+    /** Returns the changes that apply the operation to the services. Services already in that state produce none. */
     public static List<Change> changes(ClusterState state, List<Service> services, Operation operation, Instant now) {
         var changes = new ArrayList<Change>();
         var reopened = new TreeSet<StackId>();
@@ -89,10 +89,10 @@ public final class ServiceOperations {
     }
 
     static Service stopped(Service live, Instant now) {
-        return live.stopped(paused(live.progress(), "with its service, which was stopped", now), now);
+        return live.stopped(paused(live.progress(), "because the service was stopped", now), now);
     }
 
-    /** What is answered when neither a stack nor a service has that name. */
+    /** The error message for a name that matches neither a stack nor a service. */
     public static String unknown(ClusterState state, String name) {
         var known = Stream.concat(
                 state.stacks().values().filter(stack -> !stack.removing()).map(Stack::name),
@@ -116,13 +116,13 @@ public final class ServiceOperations {
         };
     }
 
-    /** Why none of the services has anything that could be paused, resumed or promoted; empty when one has. */
+    /** The message to show if no service can be paused, resumed or promoted; empty otherwise. */
     public static Optional<String> idle(String name, List<Service> services, Operation operation) {
         return switch (operation) {
             case STOP, START -> Optional.empty();
             case PAUSE ->
                 services.stream().noneMatch(service -> rolls(service) || isPaused(service))
-                        ? Optional.of("nothing to pause: no update of " + name + " is under way")
+                        ? Optional.of("nothing to pause: no update of " + name + " is in progress")
                         : Optional.empty();
             case RESUME ->
                 services.stream().noneMatch(ServiceOperations::isPaused)
@@ -163,7 +163,9 @@ public final class ServiceOperations {
                 paused.direction() == Progress.Direction.BACK ? Optional.of(paused.why()) : Optional.empty());
     }
 
-    /** The stack whose current revision stands still with this service: how it ends is open again. */
+    /**
+     * The stack whose current revision is paused and includes this service. Resuming the service reopens that revision.
+     */
     private static Optional<Stack> pausedWith(ClusterState state, Service service) {
         return Release.of(state, service)
                 .filter(release -> release.revision().result() == StackRevision.Result.PAUSED

@@ -11,7 +11,7 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The services of a stack: what is made, what moves to another spec version, what stays. */
+/** Plans the services of a stack: which are created, updated or left unchanged. */
 final class ServicePlanner {
     private final PlanDraft draft;
     private final References references;
@@ -58,7 +58,7 @@ final class ServicePlanner {
         compare(live, running, Images.asKnown(fromFile, running).withForceUpdate(running.forceUpdate()));
     }
 
-    /** {@code wanted}: with all references pinned. */
+    /** {@code wanted} must have all references pinned. */
     void compare(Service live, ServiceSpec running, ServiceSpec wanted) {
         if (!ModeText.of(running.mode()).equals(ModeText.of(wanted.mode()))) {
             draft.refusals.add(
@@ -107,7 +107,7 @@ final class ServicePlanner {
         return live.withPrevious(version);
     }
 
-    /** A number that the cluster chose stays with its target port. */
+    /** A dynamically assigned port number stays with its target port. */
     static List<PortSpec> ports(Service live, ServiceSpec running, ServiceSpec wanted) {
         var chosen = new ArrayList<>(live.ports());
         chosen.removeIf(port -> port.published().isEmpty() || running.ports().contains(port));

@@ -18,13 +18,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Services one by one: of no stack, or of a stack, where the change is drift that the next deploy of the files takes
- * back. No revision of the stack is made.
+ * Plans changes to individual services. For a service of a stack, such a change is drift that the next deploy reverts.
+ * It creates no stack revision unless it joins an unfinished release.
  */
 public final class ServicePlans {
-    /** What became of a request. */
+    /** The result of a request. */
     public sealed interface Outcome {
-        /** {@code service}: as it would be; no changes when it is so already. */
+        /** {@code service} is the service as planned. There are no changes if it is already in that state. */
         record Accepted(Service service, List<PlanStep> steps, List<Change> changes) implements Outcome {
             public Accepted {
                 steps = List.copyOf(steps);
@@ -32,7 +32,7 @@ public final class ServicePlans {
             }
         }
 
-        /** {@code reasons}: never empty. */
+        /** {@code reasons} is never empty. */
         record Refused(List<Refusal> reasons) implements Outcome {
             public Refused {
                 reasons = List.copyOf(reasons);
@@ -42,7 +42,7 @@ public final class ServicePlans {
 
     private ServicePlans() {}
 
-    /** A service that belongs to no stack. */
+    /** Plans a standalone service. */
     public static Outcome create(ClusterState state, ServiceSpec spec, boolean allowPending, PlanContext context) {
         var taken = Owners.service(state, spec.name());
         if (taken.isPresent()) {
@@ -56,7 +56,7 @@ public final class ServicePlans {
         return checked(draft);
     }
 
-    /** {@code basedOn}: the version whose spec was edited. */
+    /** {@code basedOn} is the version whose spec was edited. */
     public static Outcome update(
             ClusterState state,
             Service live,
@@ -101,7 +101,7 @@ public final class ServicePlans {
         };
     }
 
-    /** The same for a service that was stopped, and is to run with that spec. */
+    /** Starts a stopped service and updates it to the given spec. */
     public static Outcome updateAndStart(
             ClusterState state,
             Service stopped,
@@ -123,7 +123,7 @@ public final class ServicePlans {
         };
     }
 
-    /** To the spec before; from there no way leads further back. */
+    /** Rolls the service back to its previous spec. No further rollback is possible from there. */
     public static Outcome rollback(ClusterState state, Service live, PlanContext context) {
         var before = live.previous().filter(version -> state.specs().contains(new SpecKey(live.id(), version)));
         if (before.isEmpty()) {
@@ -150,7 +150,7 @@ public final class ServicePlans {
         return back(state, live, previous, "", context) instanceof Outcome.Refused(var reasons) ? reasons : List.of();
     }
 
-    /** As in Docker, tasks of a single service that cannot be placed wait. */
+    /** As in Docker, tasks of a single service that cannot be placed stay pending. */
     private static Outcome back(ClusterState state, Service live, SpecKey key, String why, PlanContext context) {
         var spec = state.spec(key);
         var draft = draft(state, spec, live.stack(), true, context);
@@ -160,19 +160,22 @@ public final class ServicePlans {
         return checked(draft);
     }
 
-    /** As {@link #remove(Service, PlanContext)}, with what the removal means for an unfinished release of the service's stack. */
+    /**
+     * Like {@link #remove(Service, PlanContext)}, but includes the effect on an unfinished release of the service's
+     * stack.
+     */
     public static List<Change> remove(ClusterState state, Service live, PlanContext context) {
         var removal = remove(live, context);
         return ManualEdit.removal(state, live).changes(removal.changes(), removal.service(), context);
     }
 
-    /** It goes with the last of its tasks; its name is free at once. */
+    /** The service is deleted with its last task, but its name is free immediately. */
     public static Outcome.Accepted remove(Service live, PlanContext context) {
         var gone = live.onTheWayOut(context.now());
         return new Outcome.Accepted(gone, List.of(), List.of(new Change.PutService(gone)));
     }
 
-    /** What is answered when nothing has that name or id. */
+    /** The refusal for an unknown name or ID. */
     public static Refusal unknown(ClusterState state, String nameOrId) {
         var known = Owners.services(state).map(Service::name);
         return new Refusal.Unknown(new Subject(ObjectKind.SERVICE, nameOrId), Nearest.to(nameOrId, known));

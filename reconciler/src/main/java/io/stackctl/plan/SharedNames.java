@@ -10,7 +10,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Names that services of the files share with those of other stacks on the same network, such as two that are both {@code db}. */
+/**
+ * Warns about DNS names that a stack's services share with services of other stacks on the same network, such as two
+ * services named {@code db}.
+ */
 final class SharedNames {
     private SharedNames() {}
 
@@ -27,7 +30,7 @@ final class SharedNames {
         var planned = new ArrayList<Service>();
         for (var service : draft.planned) {
             service.before().ifPresent(planned::add);
-            // Once is enough: what was so before this deploy is known.
+            // Warn only once: skip the names that the service had before this deploy.
             var known = service.liveSpec().map(SharedNames::places).orElse(List.of());
             places(service.spec()).stream()
                     .filter(place -> !known.contains(place))
@@ -63,9 +66,6 @@ final class SharedNames {
     }
 
     private static String sentence(Place shared, SortedSet<String> others) {
-        return "on network " + shared.network() + " the name " + shared.name() + " also leads to "
-                + VolumeWarnings.list(others)
-                + " of another stack: tasks of each stack reach their own, everybody else reaches all."
-                + " Use the full name of the service where that matters";
+        return "on network " + shared.network() + ", the name " + shared.name() + " also resolves to " + VolumeWarnings.list(others) + " of another stack: tasks of each stack reach their own service, but other clients reach all " + "of them. Use the full service name to avoid this";
     }
 }

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * How one spec differs from another, field by field, under stable paths and in their order.
+ * The field-by-field differences between two specs, sorted by stable paths.
  *
- * <p>Values that look like secrets are left out; that they changed is still told.
+ * <p>Values that look like secrets are masked, but the change is still reported.
  */
 public record SpecDiff(List<FieldChange> fields) {
     public SpecDiff {
@@ -26,7 +26,7 @@ public record SpecDiff(List<FieldChange> fields) {
         return between(NetworkFields.of(before), NetworkFields.of(after));
     }
 
-    /** Of objects that have nothing else to change. */
+    /** Compares objects whose only mutable field is their labels. */
     static List<FieldChange> betweenLabels(Map<String, String> before, Map<String, String> after) {
         return between(new Fields().inPlace("labels", before), new Fields().inPlace("labels", after))
                 .fields();

@@ -6,12 +6,12 @@ import java.util.List;
 /**
  * What a deploy would do to a stack.
  *
- * @param id the same for the same files on the same objects; another id means that the plan is stale
- * @param from the current revision, 0 when the stack is new
- * @param to the revision that it would make; the same as {@code from} when there is nothing to do
- * @param steps one for each object of the stack, in the order network, secret, config, service, then by name
- * @param warnings what the user should know beside what changes
- * @param changes the transaction that carries it out; empty when there is nothing to do
+ * @param id the same for the same files and the same live objects; a different ID means that the plan is stale
+ * @param from the current revision; 0 for a new stack
+ * @param to the revision that the plan creates; equal to {@code from} if there is nothing to do
+ * @param steps one step per object of the stack, ordered by kind (network, secret, config, service), then by name
+ * @param warnings the warnings to show to the user
+ * @param changes the transaction that applies the plan; empty if there is nothing to do
  */
 public record StackPlan(
         String stack,
@@ -23,7 +23,7 @@ public record StackPlan(
         PlacementPreview placement,
         List<String> warnings,
         List<Change> changes) {
-    /** How much a plan does, as counts of objects, and of tasks that restart. */
+    /** The numbers of objects that a plan creates, changes and removes, and of tasks that it restarts. */
     public record Summary(int create, int change, int restartedTasks, int remove) {}
 
     public StackPlan {
@@ -33,7 +33,7 @@ public record StackPlan(
         changes = List.copyOf(changes);
     }
 
-    /** Without warnings. */
+    /** Creates a plan without warnings. */
     public StackPlan(
             String stack,
             String id,
@@ -46,7 +46,7 @@ public record StackPlan(
         this(stack, id, from, to, steps, drift, placement, List.of(), changes);
     }
 
-    /** Nothing would change: no revision is made, no task is touched. */
+    /** Whether the plan changes nothing: it creates no revision and affects no task. */
     public boolean isEmpty() {
         return changes.isEmpty();
     }

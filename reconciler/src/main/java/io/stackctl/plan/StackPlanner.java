@@ -19,21 +19,24 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Compares the files of a stack with the live objects. Equal: an empty plan, no revision. Otherwise one transaction with
- * all of it and a new revision of the stack; or, when anything stands against it, all reasons and no change.
+ * Compares a stack's compose files with the live objects. If they match, the plan is empty and creates no revision.
+ * Otherwise the result is either one transaction with all changes and a new revision, or all reasons for refusing the
+ * deploy.
  */
 public final class StackPlanner {
     private StackPlanner() {}
 
-    /** {@code spec}: with the versions of all contents and with images as the registry resolved them. */
+    /**
+     * {@code spec} must include the versions of all secrets and configs, and the images as resolved by the registry.
+     */
     public static Planned plan(
             ClusterState state, StackSpec spec, DeployOptions options, Contents contents, PlanContext context) {
         return plan(new PlanDraft(state, spec, options, contents, context), false);
     }
 
     /**
-     * As {@link #plan}, for a deploy that is carried out. If manual changes already brought the services to what the file says, no service changes,
-     * but a revision records the file: otherwise a later rollback would skip it.
+     * Like {@link #plan}, for a deploy that is applied. If manual changes have already made the services match the
+     * file, no service changes, but a revision still records the file; otherwise a later rollback would skip it.
      */
     public static Planned deploy(
             ClusterState state, StackSpec spec, DeployOptions options, Contents contents, PlanContext context) {
@@ -102,7 +105,10 @@ public final class StackPlanner {
                 changes);
     }
 
-    /** Services that all stay as they are still need a new revision if the current one failed, or would prune one of them. */
+    /**
+     * Even if all services are unchanged, a new revision is needed if the current revision failed or would prune one of
+     * them.
+     */
     private static boolean changesNothing(PlanDraft draft, boolean recordsDrift) {
         if (draft.stack().isEmpty() || !draft.steps.stream().allMatch(PlanStep.Keep.class::isInstance)) {
             return false;
@@ -138,7 +144,7 @@ public final class StackPlanner {
         return warnings;
     }
 
-    /** Those that matter with each deploy, also when it changes nothing. */
+    /** The warnings that are repeated on every deploy, even one that changes nothing. */
     private static List<String> lastingWarnings(PlanDraft draft, ClusterState after) {
         var warnings = new ArrayList<>(NetworkPlanner.lastingWarnings(draft));
         warnings.addAll(VolumeWarnings.of(draft, after));
@@ -151,7 +157,7 @@ public final class StackPlanner {
         return warnings;
     }
 
-    /** The stack with the new revision; one that was still rolling is superseded by it. */
+    /** Returns the stack with the new revision, which supersedes any revision still rolling out. */
     private static Stack stack(PlanDraft draft, StackRevision revision) {
         var revisions = Revisions.with(
                 draft.stack().map(Stack::revisions).orElse(List.of()),

@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Takes a stack away in one transaction: the stack and its services are marked, all at once. Its networks go with the
- * last task on them; its secrets, configs and history go with the last task of the stack.
+ * Plans the removal of a stack. One transaction marks the stack and all of its services. Each network is deleted with
+ * its last task, and the secrets, configs and history are deleted with the stack's last task.
  */
 public final class StackRemoval {
-    /** What became of a request to remove a stack. */
+    /** The result of a request to remove a stack. */
     public sealed interface Outcome {
-        /** {@code steps}: one for each object that goes, in the order network, secret, config, service. */
+        /** {@code steps} has one step per removed object, in the order network, secret, config, service. */
         record Removing(List<PlanStep> steps, List<Change> changes) implements Outcome {
             public Removing {
                 steps = List.copyOf(steps);
@@ -29,10 +29,10 @@ public final class StackRemoval {
             }
         }
 
-        /** There is no such stack. */
+        /** The stack does not exist. */
         record Nothing(Refusal.Unknown why) implements Outcome {}
 
-        /** Others still need something of it. */
+        /** Services outside the stack still use its objects. */
         record Refused(List<Refusal> reasons) implements Outcome {
             public Refused {
                 reasons = List.copyOf(reasons);
@@ -67,8 +67,8 @@ public final class StackRemoval {
     }
 
     /**
-     * The removal of one object, followed by that of its stack if the stack has nothing else. Docker's CLI removes a stack object by object, and has
-     * no call for the stack itself.
+     * Returns the removal of one object, followed by the removal of its stack if the stack is then empty. Docker's CLI
+     * removes a stack object by object, and has no call for the stack itself.
      */
     static List<Change> withEmptyStack(ClusterState state, Optional<StackId> owner, Change removal) {
         var after = state.with(removal);

@@ -14,7 +14,10 @@ import java.util.Optional;
 public final class StackRollback {
     private StackRollback() {}
 
-    /** {@code to}: the number of a kept revision; empty for the last one before the current that settled. */
+    /**
+     * {@code to} is the number of a retained revision, or empty for the last settled revision before the current
+     * revision.
+     */
     public static Planned plan(ClusterState state, String name, Optional<Long> to, PlanContext context) {
         return plan(state, name, to, false, context);
     }

@@ -6,7 +6,7 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/** A service that was stopped and runs again with the plan. */
+/** Builds the plan step for a stopped service that the plan starts again. */
 final class Starts {
     private Starts() {}
 

@@ -5,11 +5,11 @@ import io.stackctl.cluster.Service;
 import java.util.Comparator;
 
 /**
- * The object that a step of a plan is about.
+ * The object that a plan step concerns.
  *
  * @param name its name in the cluster, such as {@code demo_web}
- * @param id of a service or network that is there already; empty for one that is yet to be made, and for contents, each
- *     version of which has an id of its own
+ * @param id the ID of an existing service or network; empty for an object that is yet to be created, and for secrets
+ *     and configs, whose versions each have their own ID
  */
 public record Subject(ObjectKind kind, String name, String id) implements Comparable<Subject> {
     private static final Comparator<Subject> ORDER =
@@ -27,7 +27,7 @@ public record Subject(ObjectKind kind, String name, String id) implements Compar
         return new Subject(ObjectKind.NETWORK, live.name(), live.id().value());
     }
 
-    /** Kind and name say which object it is; its id is told beside them. */
+    /** Kind and name identify the object. The ID is only informational. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Subject that && kind == that.kind && name.equals(that.name);

@@ -11,11 +11,11 @@ import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import java.util.stream.Stream;
 
-/** How many tasks a service has and should have. */
+/** Counts the actual and desired tasks of a service. */
 public final class TaskCounts {
     private TaskCounts() {}
 
-    /** Tasks that the spec wants at once on the nodes there are. */
+    /** The number of concurrent tasks that the spec requires on the current nodes. */
     public static int wanted(ClusterState state, ServiceSpec spec) {
         return switch (spec.mode()) {
             case Mode.Replicated(int replicas) -> replicas;
@@ -24,12 +24,12 @@ public final class TaskCounts {
         };
     }
 
-    /** The same for a service that may be stopped. */
+    /** The desired number of tasks, which is zero for a stopped service. */
     static int wanted(ClusterState state, Service service, ServiceSpec spec) {
         return service.stopped() ? 0 : wanted(state, spec);
     }
 
-    /** The nodes that each get a task of a service that runs on each node. */
+    /** The nodes that each get a task of a global service. */
     static Stream<Node> nodes(ClusterState state, ServiceSpec spec) {
         return state.nodes()
                 .values()
@@ -37,12 +37,12 @@ public final class TaskCounts {
                 .filter(node -> Constraints.match(spec.placement().constraints(), node));
     }
 
-    /** Tasks that run, or are meant to, in the slots that the service keeps. */
+    /** The tasks that are running or meant to run in the slots that the service keeps. */
     static Stream<Task> live(ClusterState state, Service service) {
         return live(state, service, state.spec(service));
     }
 
-    /** The same if that were its spec. */
+    /** The live tasks that the service would keep under the given spec. */
     static Stream<Task> live(ClusterState state, Service service, ServiceSpec spec) {
         var slots = Slots.of(service, spec, Place.all(state.tasks().of(service.id())), state.nodes());
         return slots.kept().stream()

@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Services that cannot be placed, for people: a reason that keeps many nodes out, or many services, is said once. */
+/** Formats the error for services that cannot be placed. A reason shared by many nodes or services is printed once. */
 public final class UnplaceableText {
-    /** Names that are told of those that share something; the others are counted. */
+    /** The maximum number of names listed for a shared reason. The rest are counted. */
     private static final int NAMES = 12;
 
-    /** Reasons that are told of one service; a cluster of many nodes can have one for each. */
+    /** The maximum number of reasons listed per service. In a large cluster, every node can have its own. */
     private static final int REASONS = 20;
 
     private UnplaceableText() {}
 
-    /** All that cannot be placed, in the order of their services. */
+    /** Formats all refusals, in service order. */
     public static String of(List<Unplaceable> all) {
         var text = new StringBuilder();
         var left = new ArrayList<>(all);
@@ -27,7 +27,7 @@ public final class UnplaceableText {
             lines(first).forEach(line -> text.append("\n  ").append(line));
             text.append('\n');
         }
-        return text.append("  (--allow-pending deploys all the same)").toString();
+        return text.append("  (use --allow-pending to deploy anyway)").toString();
     }
 
     private static boolean alike(Unplaceable one, Unplaceable other) {
@@ -45,10 +45,10 @@ public final class UnplaceableText {
         }
         var names =
                 alike.stream().map(refusal -> "\"" + refusal.service() + "\"").toList();
-        return "no node of the cluster can run " + (names.size() == 1 ? "service " : "services ") + named(names);
+        return "no node in the cluster can run " + (names.size() == 1 ? "service " : "services ") + named(names);
     }
 
-    /** Why each node is out: a reason, and the nodes that share it. */
+    /** Returns one line per reason, with the nodes that it applies to. */
     public static List<String> lines(Unplaceable refusal) {
         var lines = new ArrayList<String>();
         var reasons = refusal.reasons().stream()
@@ -63,7 +63,7 @@ public final class UnplaceableText {
             lines.add(named(nodes) + ": " + reason);
         }
         if (reasons.size() > REASONS) {
-            lines.add("and " + (reasons.size() - REASONS) + " other reasons of other nodes");
+            lines.add("and " + (reasons.size() - REASONS) + " more reasons on other nodes");
         }
         return List.copyOf(lines);
     }

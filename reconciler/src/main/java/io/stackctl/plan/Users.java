@@ -28,7 +28,7 @@ final class Users {
         return new Users(state, _ -> true, _ -> true);
     }
 
-    /** Without the services that are about to be removed, and without what that stack's release has reserved. */
+    /** Excludes the services that are about to be removed, and the reservations of the given stack's release. */
     Users except(Predicate<Service> leaving, StackId stack) {
         return new Users(state, leaving.negate(), other -> !other.id().equals(stack));
     }

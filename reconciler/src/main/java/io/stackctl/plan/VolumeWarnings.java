@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a plan cannot do about named volumes. They belong to the engines of the nodes: one that exists stays as it was made,
- * whatever the files say now, and none goes along with a task that moves.
+ * Warns about named volumes, which each node's engine owns. An existing volume keeps its original options regardless of
+ * the compose file, and a volume does not move with a task.
  */
 final class VolumeWarnings {
     private static final int NAMED = 10;
@@ -44,7 +44,7 @@ final class VolumeWarnings {
         return texts;
     }
 
-    /** The volumes that a service names. */
+    /** The named volumes of a service. */
     static Stream<MountSpec.Volume> named(ServiceSpec spec) {
         return spec.container().mounts().stream()
                 .filter(MountSpec.Volume.class::isInstance)
@@ -52,7 +52,7 @@ final class VolumeWarnings {
                 .filter(volume -> volume.name().isPresent());
     }
 
-    /** A volume of the files, and the services that use it. */
+    /** A volume in the compose files, and the services that use it. */
     private record Wanted(MountSpec.Volume volume, SortedSet<String> services) {}
 
     private List<String> madeOtherwise() {
@@ -89,15 +89,10 @@ final class VolumeWarnings {
 
     private static String madeOtherwise(
             String volume, SortedSet<String> services, SortedSet<String> nodes, SortedSet<String> differences) {
-        return "volume " + volume + " exists on " + list(nodes) + " with other options than the file's ("
-                + String.join(", ", differences)
-                + "), and Docker keeps it as it is. Give it another name in the file; or, to"
-                + " lose its data and have it made anew: stackctl service rm " + String.join(" ", services)
-                + ", then docker volume rm " + volume + " on " + (nodes.size() == 1 ? "that node" : "those nodes")
-                + ", and deploy again";
+        return "volume " + volume + " already exists on " + list(nodes) + " with options that differ from the compose file (" + String.join(", ", differences) + "), and Docker does not update existing volumes. Rename the volume in the file, or recreate " + "it and lose its data: run stackctl service rm " + String.join(" ", services) + ", then docker volume rm " + volume + " on " + (nodes.size() == 1 ? "that node" : "those nodes") + ", and deploy again";
     }
 
-    /** The task that a volume was made for on a node, as far back as tasks are known, and what it said of the volume. */
+    /** The oldest known task that used a volume on a node, and how that task defined the volume. */
     private record Made(Task task, MountSpec.Volume as) {}
 
     private SortedMap<String, SortedMap<NodeId, Made>> makers(SortedSet<String> names) {
@@ -126,7 +121,7 @@ final class VolumeWarnings {
         return one.task().born().compareTo(other.task().born()) <= 0 ? one : other;
     }
 
-    /** Data on the disk of one node, of a service that may be started on another. */
+    /** Warns if a service stores data on a node's local disk but may be scheduled on other nodes. */
     private Optional<String> staysBehind(PlannedService planned) {
         var volumes = named(planned.spec())
                 .filter(MountSpec.Volume::onNodeDisk)
@@ -153,10 +148,7 @@ final class VolumeWarnings {
                 .findFirst()
                 .map(id -> PlacementCheck.nodeName(after.nodes().get(id)))
                 .orElse("NAME");
-        return Optional.of("service " + planned.after().name() + " may run on " + fitting + " nodes, and each has "
-                + (volumes.size() == 1 ? "a volume " : "volumes ") + String.join(", ", volumes)
-                + " of its own: a task that moves does not find its data there. Keep it on one with a placement constraint,"
-                + " such as node.hostname == " + where + ", or use a volume driver for shared storage");
+        return Optional.of("service " + planned.after().name() + " may run on " + fitting + " nodes, and each has its own local " + (volumes.size() == 1 ? "volume " : "volumes ") + String.join(", ", volumes) + ": a task that moves to another node will not find its data. Pin the service to one node with " + "a placement constraint, such as node.hostname == " + where + ", or use a volume driver for shared storage");
     }
 
     static String list(SortedSet<String> names) {

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans the second half of a deploy with pre-deploy commands: the services move to the revision that waited. */
+/** Plans the second half of a deploy with pre-deploy commands: updates the services to the waiting revision. */
 public final class WaitingRevision {
     private final Release release;
     private final ClusterState state;
@@ -23,10 +23,10 @@ public final class WaitingRevision {
     private WaitingRevision(Release release, boolean whole, Instant now, Birth born) {
         this.release = release;
         this.state = release.cluster();
-        // Every service has its id from the first half. Placement was checked then, and no client is left to refuse it
-        // to.
+        // Every service got its ID in the first half. Placement was checked then, and there is no longer a client to
+        // refuse.
         Ids none = () -> {
-            throw new IllegalStateException("a waiting revision creates no ids");
+            throw new IllegalStateException("a waiting revision must not create IDs");
         };
         var context = new PlanContext(now, none, "", "", Optional.empty());
         this.planner = new RevisionPlanner(
@@ -49,7 +49,7 @@ public final class WaitingRevision {
                 .orElse(List.of());
     }
 
-    /** Moves every service, after the commands have succeeded. */
+    /** Updates every service, after the commands have succeeded. */
     public static Planned plan(Release release, Instant now, Birth born) {
         var waiting = new WaitingRevision(release, true, now, born);
         release.revision().services().values().forEach(waiting::apply);

@@ -1,6 +1,6 @@
 /**
- * What a deploy or a removal would do, as values: the same code and the same plan for {@code diff} and for
- * {@code deploy}. Start at {@link io.stackctl.plan.StackPlanner}.
+ * Plans deploys and removals as plain values. {@code diff} and {@code deploy} use the same code and get the same plan.
+ * Start at {@link io.stackctl.plan.StackPlanner}.
  */
 @NullMarked
 package io.stackctl.plan;

@@ -18,11 +18,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which addresses of a network are held: by tasks that have not ended, by gateways, and by services. Worked out from the state when
- * a tick first asks for a network, and kept up to date in that tick.
+ * Tracks which addresses of a network are in use by live tasks, gateways and services. Computed from the state when a
+ * tick first needs a network, and kept current during that tick.
  */
 final class AddressBook {
-    /** Prefixes of subnets that are large, and of the part that a node gets of a large one, and of another. */
+    /**
+     * The prefix length up to which a subnet counts as large, and the prefix lengths of a node's range in large and
+     * small subnets.
+     */
     private static final int LARGE = 22;
 
     private static final int LARGE_PART = 27;
@@ -30,13 +33,16 @@ final class AddressBook {
 
     private final TreeMap<NetworkId, BitSet> held = new TreeMap<>();
 
-    /** The fixed addresses of current specs; nothing else gets one. */
+    /** The fixed addresses of current specs, which are never allocated dynamically. */
     private final TreeMap<NetworkId, SortedSet<Ipv4Address>> reserved = new TreeMap<>();
 
-    /** The fixed addresses of all stored specs, which a rollback or a waiting deploy can need; given to others last. */
+    /**
+     * The fixed addresses of all stored specs. A rollback or a waiting deploy may need them, so they are allocated
+     * last.
+     */
     private final TreeMap<NetworkId, SortedSet<Ipv4Address>> avoided = new TreeMap<>();
 
-    /** Walks all tasks once for the networks that are not known yet. */
+    /** Loads the networks that are not tracked yet, in one pass over all tasks. */
     void learn(ClusterState state, Collection<NetworkId> networks) {
         var wanted = new TreeSet<>(networks);
         wanted.removeAll(held.keySet());
@@ -114,22 +120,25 @@ final class AddressBook {
     }
 
     /**
-     * The next free address after the last one given, from the start again at the end. Never the network's own, its
-     * broadcast address, the one kept for a gateway, or a service's fixed address.
+     * Returns the next free address after the last one allocated, wrapping around. Skips the network and broadcast
+     * addresses, the address reserved for a gateway, and fixed addresses of services.
      */
     Optional<Ipv4Address> next(Network network) {
         return next(network, on(network, avoided)).or(() -> next(network, on(network, reserved)));
     }
 
-    /** For the bridge of one more node: the kept address, or the next. */
+    /**
+     * Returns an address for another node's bridge: the reserved gateway address if it is free, otherwise the next free
+     * address.
+     */
     Optional<Ipv4Address> gateway(Network network) {
         var kept = keptForGateway(network);
         return free(network, kept) && !on(network, avoided).contains(kept) ? Optional.of(kept) : next(network);
     }
 
     /**
-     * A free part for the containers of one node that are no tasks, from the end of the subnet on. What is kept for tasks, half of it, is never
-     * given away.
+     * Returns a free range for one node's standalone containers, searching from the end of the subnet. The lower half
+     * is reserved for tasks.
      */
     Optional<Subnet> part(Network network) {
         var subnet = subnet(network);
@@ -183,7 +192,10 @@ final class AddressBook {
         return Optional.empty();
     }
 
-    /** The address that the user named, or the first one: the first node that needs a gateway gets it, and no task. */
+    /**
+     * The configured gateway address, or the subnet's first address. It goes to the first node that needs a gateway,
+     * never to a task.
+     */
     static Ipv4Address keptForGateway(Network network) {
         return pool(network)
                 .flatMap(NetworkSpec.Pool::gateway)
@@ -201,7 +213,7 @@ final class AddressBook {
     private BitSet of(Network network) {
         var taken = held.get(network.id());
         if (taken == null) {
-            throw new IllegalStateException("the addresses of network " + network.name() + " were not looked up");
+            throw new IllegalStateException("the addresses of network " + network.name() + " have not been loaded");
         }
         return taken;
     }

@@ -5,9 +5,9 @@ import io.stackctl.spec.Subnet;
 import java.util.Collection;
 import java.util.TreeMap;
 
-/** Which parts of the IPv4 addresses are taken. Asked for each piece of a pool, of which there may be tens of thousands. */
+/** Tracks the IPv4 ranges in use. It is queried for every subnet of a pool, and a pool can have tens of thousands. */
 final class AddressSpace {
-    /** The last address of each part that is taken, by its first; no two of them touch the same address. */
+    /** Maps the first address of each used range to its last address. The ranges do not overlap. */
     private final TreeMap<Long, Long> taken = new TreeMap<>();
 
     static AddressSpace of(Collection<Subnet> subnets) {
@@ -16,7 +16,7 @@ final class AddressSpace {
         return space;
     }
 
-    /** What networks of the cluster have, and nodes between each other. */
+    /** The subnets of all cluster networks, plus the data path range. */
     static AddressSpace ofNetworks(ClusterState state) {
         var space = new AddressSpace();
         space.take(state.settings().dataPathRange());
@@ -25,9 +25,10 @@ final class AddressSpace {
     }
 
     /**
-     * Takes what nodes have and reach themselves.
+     * Marks the hosts' own addresses and routes as used.
      *
-     * @param whole also routes that lead to a whole pool. Companies have them, and they say nothing of the parts of it
+     * @param whole whether to include routes that cover an entire pool. Such routes are common in corporate networks
+     *     and do not show which subnets are in use
      */
     AddressSpace withNodes(ClusterState state, boolean whole) {
         var pools = state.settings().addressPools();

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The addresses of tasks, and of the nodes' gateways, on the networks of the cluster. */
+/** Allocates the addresses of tasks and of node gateways on cluster networks. */
 final class Addresses {
-    /** What came of giving out addresses: the changes to make together, or why it is not possible now. */
+    /** The result of an allocation: the changes to apply together, or the reason that it is not possible now. */
     sealed interface Given {
         record Changes(List<Change> changes) implements Given {}
 
-        /** {@code network}: the one that has none left, if that is the reason. */
+        /** {@code network} is the network that has no available address, if that is the reason. */
         record Missing(String why, Optional<NetworkId> network) implements Given {}
     }
 
@@ -36,7 +36,7 @@ final class Addresses {
         return true;
     }
 
-    /** Whether the new task can only get its addresses when the old one gives back its own. */
+    /** Whether the new task can get its addresses only after the old task releases its own. */
     static boolean waitFor(Draft draft, Task next, Task old) {
         for (var attachment : draft.spec(next).networks()) {
             var network = draft.networks().find(attachment.network());
@@ -59,7 +59,7 @@ final class Addresses {
                 .findFirst();
     }
 
-    /** Gives the task what it lacks, on all networks or on none. */
+    /** Allocates the task's missing addresses, on all networks or on none. */
     static Given give(Draft draft, Task task) {
         var addresses = new ArrayList<TaskAddress>();
         var touched = new TreeMap<NetworkId, Network>();
@@ -92,7 +92,7 @@ final class Addresses {
         return new Given.Changes(changes);
     }
 
-    /** Gives the node a gateway on each network of the task that it has none on yet. */
+    /** Allocates a gateway for the node on each of the task's networks where it has none. */
     static Given gateways(Draft draft, Task task, NodeId node) {
         var changes = new ArrayList<Change>();
         for (var given : task.addresses()) {
@@ -146,7 +146,7 @@ final class Addresses {
                 + network.subnet().orElseThrow() + ": " + draft.addresses().count(network) + " in use)";
     }
 
-    /** Notes in the tick's book what was given. */
+    /** Records the allocated addresses in the tick's address book. */
     static void hold(Draft draft, List<Change> changes) {
         for (var change : changes) {
             if (change instanceof Change.PutTask(var task)) {

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * What a tick has to look at.
+ * The work that a tick must examine.
  *
- * @param awake services that may need something, in order of id
- * @param sweeps whether objects beside services and tasks may need something
- * @param wakeAt when a service that is not awake will need something
+ * @param awake the services that may need changes, in ID order
+ * @param sweeps whether objects other than services and tasks may need changes
+ * @param wakeAt the earliest time at which a sleeping service needs attention
  */
 record Agenda(List<ServiceId> awake, boolean sweeps, Optional<Instant> wakeAt) {
     static Agenda everything(ClusterState state) {

@@ -9,9 +9,12 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Gives subnets to networks, published ports and addresses to services, and addresses to tasks before they are placed. */
+/**
+ * Allocates subnets to networks, published ports and virtual IPs to services, and addresses to tasks before they are
+ * scheduled.
+ */
 final class Allocator implements Stage {
-    /** A task to be served, with its service. */
+    /** A task that still needs addresses, with its service. */
     private record Needy(Service service, Task task) {}
 
     @Override
@@ -84,7 +87,10 @@ final class Allocator implements Stage {
         }
     }
 
-    /** The task that the new one was to run beside, if it holds an address of the kind that is missing: it has to go first. */
+    /**
+     * Returns the older task of the slot that holds an address on the exhausted network. That task must stop first
+     * instead of running alongside the new task.
+     */
     private static Optional<Task> holder(Draft draft, Service service, Task task, NetworkId network) {
         return draft.roster(service).place(task.slot()).stream()
                 .flatMap(place -> place.staying().stream())

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Attachable networks are on every node, and each engine has a part of their addresses for containers that are no tasks: it gives those
- * without asking anybody.
+ * Allocates each node an address range on every attachable network. The node's engine assigns addresses from that range
+ * to standalone containers without contacting a manager.
  */
 final class AttachedRanges {
     private AttachedRanges() {}
@@ -37,14 +37,14 @@ final class AttachedRanges {
         }
     }
 
-    /** A container that joins an encrypted network where there is no WireGuard would be alone. */
+    /** On a node without WireGuard, a container attached to an encrypted network would be isolated. */
     private static boolean reachesAll(Draft draft, Network network, Node node) {
         return node.encrypts()
                 || draft.state().nodes().size() == 1
                 || !network.vxlan().map(Vxlan::encrypted).orElse(false);
     }
 
-    /** False when there is no room left, in the network or in this tick. */
+    /** Returns false if the network has no free range or the tick is full. */
     private static boolean give(Draft draft, Network found, Node node) {
         draft.addresses().learn(draft.state(), List.of(found.id()));
         var network = draft.state().networks().get(found.id()).orElseThrow();

@@ -4,7 +4,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.schedule.Place;
 
-/** The few slots that have the new spec of a service while users look at them. */
+/** Limits how many slots run a service's new spec while a canary is being evaluated. */
 final class Canary {
     private Canary() {}
 
@@ -20,7 +20,7 @@ final class Canary {
         return Math.max(0, service.canary().get() - taken);
     }
 
-    /** Whether a slot that is filled when no room is left can have the spec before. */
+    /** Whether a slot that is filled beyond the canary size can use the previous spec. */
     static boolean holds(Draft draft, Service service) {
         return applies(draft, service)
                 && service.previous()

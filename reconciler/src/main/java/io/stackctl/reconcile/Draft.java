@@ -22,13 +22,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /*
- * The state that stages see has all changes so far in it; tables share structure, so that costs little. What is touched
- * is noted by key, and the changes are read off at the end: ten writes to a network become one change.
- *
- * Changes that belong together are put together or, when the tick is full, not at all. Then the draft says so, and
- * the next tick, which follows at once, finds the same work again.
+ * Stages see a state that includes all changes so far, which is cheap because tables share structure. Writes are
+ * tracked by key and turned into changes at the end, so ten writes to a network become one change. Related changes are
+ * added together or, if the tick is full, not at all. The draft is then marked full, and the next tick, which follows
+ * immediately, finds the same work again.
  */
-/** The transaction that a tick is writing: the state it leads to, what was touched, and when time alone gives more to do. */
+/**
+ * The transaction that a tick is building: the resulting state, the modified objects, and the timers for later ticks.
+ */
 final class Draft {
     private final ClusterState before;
     private final Observed observed;
@@ -60,7 +61,7 @@ final class Draft {
         return state;
     }
 
-    /** As the tick found it. */
+    /** The state at the start of the tick. */
     ClusterState before() {
         return before;
     }
@@ -69,12 +70,12 @@ final class Draft {
         return observed.now();
     }
 
-    /** When a schedule has its next turn. */
+    /** The time of a schedule's next run. */
     Optional<Instant> next(Schedule schedule) {
         return observed.timetable().next(schedule, now());
     }
 
-    /** Of the transaction that this becomes. */
+    /** The revision that this draft will have as a transaction. */
     Revision revision() {
         return before.revision().next();
     }
@@ -95,7 +96,7 @@ final class Draft {
         return new Birth(revision(), births++);
     }
 
-    /** Whether that service is looked at in this tick; of those that are not there any more, their remains. */
+    /** Whether this tick examines the service or, for a deleted service, its leftovers. */
     boolean looksAt(ServiceId service) {
         return agenda.has(service) || (agenda.sweeps() && !before.services().contains(service));
     }
@@ -119,12 +120,12 @@ final class Draft {
         return rest;
     }
 
-    /** Likewise for a network, secret or config with that owner. */
+    /** Whether this tick may change a network, secret or config with the given owner. */
     boolean reconciles(Optional<StackId> owner) {
         return owner.isEmpty() || reconciles(owner.get());
     }
 
-    /** Likewise for a service. True for one that no longer exists. */
+    /** Whether this tick may change the service. True if the service no longer exists. */
     boolean reconciles(ServiceId service) {
         return observed.skipped().isEmpty()
                 || Workload.of(before, service)
@@ -132,12 +133,12 @@ final class Draft {
                         .isEmpty();
     }
 
-    /** Whether objects beside services and tasks are looked at in this tick. */
+    /** Whether this tick examines objects other than services and tasks. */
     boolean sweeps() {
         return agenda.sweeps();
     }
 
-    /** The sweep depends on tasks this time: repeat it in the next tick in any case. */
+    /** Forces another sweep in the next tick, because this sweep depends on tasks. */
     void sweepAgain() {
         sweepsAgain = true;
     }
@@ -146,7 +147,7 @@ final class Draft {
         return sweepsAgain;
     }
 
-    /** The services to look at, as the stages before left them. */
+    /** The services to examine, including the changes of earlier stages. */
     List<Service> services() {
         var services = new ArrayList<Service>(agenda.awake().size());
         for (var id : agenda.awake()) {
@@ -168,7 +169,7 @@ final class Draft {
         return state.spec(task.spec());
     }
 
-    /** Whether the node is lost for now, or does not exist. Tasks on it hear nothing and count as silent. */
+    /** Whether the node is down or does not exist. Its tasks neither receive updates nor report their status. */
     boolean lost(Optional<NodeId> node) {
         return node.isPresent()
                 && state.nodes()
@@ -177,12 +178,12 @@ final class Draft {
                         .orElse(true);
     }
 
-    /** When this leader heard of the node last; when it began to lead, if it never did. */
+    /** The time of this leader's last contact with the node, or of its election if there has been none. */
     Instant heard(NodeId node) {
         return observed.heard(node);
     }
 
-    /** No node is down or drained: what a node has may stay there. */
+    /** Whether no node is down or drained, so that all tasks can stay where they are. */
     boolean steady() {
         if (steady.isEmpty()) {
             boolean all = true;
@@ -194,13 +195,19 @@ final class Draft {
         return steady.get();
     }
 
-    /** The newest revision that every node follows that is neither down nor behind. Asking makes the service's outcome depend on it. */
+    /**
+     * The newest revision applied by every node that is neither down nor out of sync. Calling this makes the service
+     * depend on that revision.
+     */
     Revision followedEverywhere(Service service) {
         wakes.onSights(service.id());
         return followed();
     }
 
-    /** Whether the node's names and load balancers are at that revision; one that is lost is not waited for. */
+    /**
+     * Whether the node has applied the revision to its DNS and load balancers. True for a lost node, which is not
+     * waited for.
+     */
     boolean follows(NodeId node, Revision revision) {
         var sight = observed.nodes().get(node);
         return lost(Optional.of(node)) || (sight != null && sight.applied().compareTo(revision) >= 0);
@@ -217,7 +224,7 @@ final class Draft {
         return followed.get();
     }
 
-    /** Puts all of the changes, or none when there is no room in this tick. */
+    /** Adds all of the changes, or none if they do not fit in this tick. */
     boolean put(Change... together) {
         return put(List.of(together));
     }
@@ -238,12 +245,12 @@ final class Draft {
         return true;
     }
 
-    /** Of what an agent said: the one part of a change that may be long. */
+    /** The length of the agent-reported text, the only part of a change that can be long. */
     private static int characters(Change change) {
         return change instanceof Change.PutTask(var task) ? task.status().characters() : 0;
     }
 
-    /** {@code change}: not in the state yet. */
+    /** Updates the cached rosters. Must be called before {@code change} is applied to the state. */
     private void follow(Change change) {
         switch (change) {
             case Change.PutTask(var task) ->
@@ -259,17 +266,17 @@ final class Draft {
         return put(new Change.PutTask(task));
     }
 
-    /** Time alone gives this service something to do then. */
+    /** Schedules a tick for the service at the given time. */
     void wakeAt(Service service, Instant when) {
         wakes.at(service.id(), when);
     }
 
-    /** Time alone gives the cluster something to do then. */
+    /** Schedules a cluster-wide tick at the given time. */
     void wakeAt(Instant when) {
         wakes.at(when);
     }
 
-    /** The service waits for something that is not its own, such as room on a node: look at it in every tick. */
+    /** Examines the service in every tick, because it waits for something external such as capacity on a node. */
     void keepAwake(Service service) {
         wakes.keepAwake(service.id());
     }

@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** What a draft has written so far, by key. The reconciler creates no nodes, contents or answers. */
+/**
+ * Tracks the keys that a draft has written. The reconciler never creates nodes, secrets, configs or request results.
+ */
 final class Edits {
     private final Touched<StackId, Stack> stacks = new Touched<>(Change.PutStack::new, Change.RemoveStack::new);
     private final Touched<ServiceId, Service> services =
@@ -38,7 +40,7 @@ final class Edits {
     private Optional<Revision> answers = Optional.empty();
     private boolean settings;
 
-    /** How many changes these edits become at most. */
+    /** The maximum number of changes that these edits produce. */
     int size() {
         return stacks.size()
                 + services.size()
@@ -52,7 +54,7 @@ final class Edits {
                 + (settings ? 1 : 0);
     }
 
-    /** Whether the service or a task of it was written. */
+    /** Whether the service or one of its tasks was written. */
     boolean touched(ServiceId service) {
         return services.has(service) || withTasks.contains(service);
     }
@@ -83,7 +85,7 @@ final class Edits {
                     Change.PutAnswer _,
                     Change.PutQuarantine _,
                     Change.RemoveQuarantine _,
-                    Change.NoteUse _ -> throw new IllegalArgumentException("not the reconciler's to change: " + change);
+                    Change.NoteUse _ -> throw new IllegalArgumentException("the reconciler must not make this change: " + change);
         }
     }
 
@@ -92,7 +94,7 @@ final class Edits {
         withTasks.add(task.service());
     }
 
-    /** The changes that lead from one state to the other, as far as they were touched. */
+    /** Returns the changes between the two states, limited to the written keys. */
     List<Change> between(ClusterState before, ClusterState after) {
         var changes = new ArrayList<Change>(size());
         if (settings && !before.settings().equals(after.settings())) {

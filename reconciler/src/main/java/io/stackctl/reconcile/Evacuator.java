@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Has tasks replaced that cannot stay where they are: their node is down, drained, does not meet the constraints any
- * more, or has more than others and somebody asked for balance. The old task stays wanted until the other can take over; what fits nowhere else is simply kept.
+ * Replaces tasks that cannot stay on their node because it is down, is drained, no longer meets the constraints, or is
+ * being rebalanced. The old task stays wanted until its replacement can take over, so a task that fits nowhere else is
+ * kept.
  */
 final class Evacuator implements Stage {
     @Override
@@ -33,7 +34,7 @@ final class Evacuator implements Stage {
                 }
             }
             if (!service.removing()) {
-                // Every task of every tick comes by here: the constraints are made ready once for all of them.
+                // Every tick checks every task, so compile the constraints once per service.
                 var constraints = draft.spec(service).placement().constraints();
                 var allowed = Constraints.all(constraints);
                 boolean settled = draft.steady() && constraints.isEmpty();
@@ -67,11 +68,11 @@ final class Evacuator implements Stage {
         draft.put(task.reporting(task.status().moved(Phase.ORPHANED, draft.now(), why)));
     }
 
-    /** {@code settled}: no node gives anything away, and the service may be on any. */
+    /** {@code settled} is true if no node is down or drained and the service has no constraints. */
     private static void replace(
             Draft draft, Service service, Predicate<Node> allowed, boolean settled, Moves moves, Place place) {
         if (!(place.slot() instanceof Slot.Replica)) {
-            return; // It belongs to its node, and goes or stays with it.
+            return; // A global task is bound to its node and never moves.
         }
         var staying = place.staying();
         if (staying.size() == 1
@@ -88,14 +89,17 @@ final class Evacuator implements Stage {
         }
     }
 
-    /** A task that runs once. One on a lost node may still do its work, and tell how it ended when the node is back. */
+    /**
+     * Stops a run-once task that cannot stay. A task on a lost node is left alone: it may still finish, and report its
+     * result when the node returns.
+     */
     private static void end(Draft draft, Service service, Predicate<Node> allowed, Task task) {
         if (!draft.lost(task.node()) && mustMove(draft, service, allowed, task)) {
             draft.put(Leave.of(draft, task, Desired.SHUTDOWN));
         }
     }
 
-    /** A drained node still serves, so a service that asks for it gets its new task beside the old one. */
+    /** A drained node still serves traffic, so a start-first service runs the new task alongside the old task. */
     private static Optional<TaskId> after(Draft draft, Task old) {
         var spec = draft.spec(old);
         boolean beside = spec.order(spec.update()) == Rollout.Order.START_FIRST && !draft.lost(old.node());
@@ -103,8 +107,9 @@ final class Evacuator implements Stage {
     }
 
     /**
-     * The node came back before the other task was started: the old one goes on. And a new one whose node is lost before it took over is
-     * none: whoever wanted the slot to have one finds it without, and gives it another. But one that runs once may do so there.
+     * Cancels a replacement. If the old task's node recovered before the replacement started, the old task continues.
+     * If the replacement's node was lost before it took over, it is removed so that the stage that wanted it creates
+     * another, unless it is a run-once task that may be running there.
      */
     private static void withdraw(Draft draft, Service service, Predicate<Node> allowed, List<Task> staying) {
         var old = staying.getFirst();
@@ -137,8 +142,8 @@ final class Evacuator implements Stage {
     }
 
     /**
-     * It runs, and gets no clients before its node takes them, which is behind. One that writes to a mount waits for that: its data may be there. So
-     * does one that runs once.
+     * Whether the task is running but cannot get traffic because its node is out of sync. A task with a writable mount
+     * waits instead of moving, since its data may be on that node. A run-once task also waits.
      */
     private static boolean stranded(Draft draft, Service service, Task task) {
         return task.serving() instanceof Serving.Pending pending

@@ -8,12 +8,12 @@ import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
 
 /*
- * A slot is replaced in the same way whatever for: update, rollback, drain, lost node. There is a new task beside the
- * old one. Either it runs beside it (start-first: it names no forerunner), and the old one goes when all load balancers
- * have the new one. Or it may start only after it (stop-first: it names it); then the new one prepares first, so that
- * neither a missing image nor a full cluster ever costs a task that works.
+ * A slot is replaced the same way for an update, a rollback, a drain or a lost node: a new task is created next to the
+ * old task. With start-first, the new task has no predecessor and runs alongside the old task, which stops once all
+ * load balancers include the new task. With stop-first, the new task names the old task as its predecessor and is
+ * prepared before the old task stops, so a missing image or a full cluster never takes down a working task.
  */
-/** When the old task of a slot goes. */
+/** Decides when the old task of a slot stops. */
 final class Handover {
     private Handover() {}
 

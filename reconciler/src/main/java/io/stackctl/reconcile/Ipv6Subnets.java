@@ -8,24 +8,24 @@ import io.stackctl.spec.NetworkSpec;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Where the IPv6 addresses of networks are: in the user's own subnet, or in one that nobody else has. */
+/** Allocates the IPv6 subnets of networks: either the configured subnet or an unused unique local subnet. */
 final class Ipv6Subnets {
-    /** As large as every IPv6 network is, by convention. */
+    /** The conventional prefix length of an IPv6 network. */
     private static final int PREFIX = 64;
 
-    /** Of addresses that belong to nobody outside, as RFC 4193 has them. What follows is for chance to choose. */
+    /** The prefix of unique local addresses (RFC 4193). The bits after it are random. */
     private static final long LOCAL = 0xfdL << 56;
 
     private static final long CHANCE = -1L >>> 8;
 
-    /** Of the hash function FNV-1a. */
+    /** Constants of the FNV-1a hash function. */
     private static final long SEED = 0xcbf29ce484222325L;
 
     private static final long FACTOR = 0x100000001b3L;
 
     private Ipv6Subnets() {}
 
-    /** Empty while another network has a part of the subnet that the user named. */
+    /** Returns empty while another network overlaps the configured subnet. */
     static Optional<Ipv6Subnet> free(ClusterState state, Network network) {
         var asked = network.spec().ipv6().flatMap(NetworkSpec.Ipv6Pool::subnet);
         return asked.isPresent()
@@ -36,7 +36,7 @@ final class Ipv6Subnets {
                         .findFirst();
     }
 
-    /** The network that has a part of it. */
+    /** Returns a network that overlaps the subnet. */
     static Optional<Network> user(ClusterState state, Ipv6Subnet subnet) {
         return state.networks()
                 .values()
@@ -44,7 +44,7 @@ final class Ipv6Subnets {
                 .findFirst();
     }
 
-    /** Ids are made by chance, so two networks differ here as well, also those of two clusters on one machine. */
+    /** IDs are random, so networks get different subnets, even the networks of two clusters on one host. */
     private static long hash(String id) {
         long hash = SEED;
         for (int i = 0; i < id.length(); i++) {

@@ -5,16 +5,16 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 
-/** What is special about tasks that are meant to end. */
+/** Rules for job tasks, which run to completion. */
 final class Jobs {
     private Jobs() {}
 
-    /** A job's task that ended well. It stays wanted: it fills its slot for good. */
+    /** Whether a job task completed successfully. It stays wanted, so it fills its slot permanently. */
     static boolean succeeded(Task task) {
         return task.desired() == Desired.COMPLETE && task.phase() == Phase.COMPLETE;
     }
 
-    /** A new spec is a new run: what the older one left behind goes. */
+    /** Removes the tasks of the previous run, because a new spec starts a new run. */
     static void dropOlder(Draft draft, Service service) {
         for (var place : draft.roster(service).places()) {
             if (place.tasks().stream().allMatch(task -> Outdated.is(draft, service, task))) {

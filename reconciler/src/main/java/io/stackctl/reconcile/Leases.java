@@ -7,13 +7,13 @@ import io.stackctl.schedule.Place;
 import java.util.Optional;
 
 /**
- * Tasks that must never run twice. One that was told to run is believed to run until its agent says that it ended; on a
- * lost node, whose agent says nothing, until its lease is over.
+ * Enforces leases, for tasks that must never run twice at the same time. A task that was told to run is assumed to be
+ * running until its agent reports that it ended or, on a lost node, until its lease expires.
  */
 final class Leases {
     private Leases() {}
 
-    /** Whether the task has a lease, is on a lost node, and may run there still. The service is looked at until it may not. */
+    /** Whether the task is on a lost node and its lease has not expired. Keeps the service awake until it does. */
     static boolean hold(Draft draft, Service service, Task task) {
         var lease = draft.spec(task).pace().lease();
         if (lease.isEmpty() || !mayRun(task) || !draft.lost(task.node())) {
@@ -28,7 +28,7 @@ final class Leases {
         return true;
     }
 
-    /** The older task of the slot whose end has to be waited for before this one starts, if it has a lease. */
+    /** Returns the slot's older leased task that must end before the given task starts, if any. */
     static Optional<Task> holding(Draft draft, Service service, Place place, Task task) {
         for (var other : place.tasks()) {
             boolean older = other.born().compareTo(task.born()) < 0;
@@ -41,8 +41,7 @@ final class Leases {
     }
 
     static String words(Task holding) {
-        return "task " + holding.id() + " may still run on node "
-                + holding.node().orElseThrow() + ", until its lease is over";
+        return "task " + holding.id() + " may still run on node " + holding.node().orElseThrow() + " until its lease expires";
     }
 
     private static boolean mayRun(Task task) {

@@ -6,16 +6,16 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 
 /**
- * How a task goes, whoever wants it gone: out of the load balancers first, and to its end when no traffic reaches it.
- * The stage {@link Router} leads it on from there.
+ * Starts the graceful shutdown of a task: it leaves the load balancers first, and stops once no traffic reaches it. The
+ * {@link Router} stage performs the remaining steps.
  */
 final class Leave {
     private Leave() {}
 
     /**
-     * The task on its way out.
+     * Returns the task with its shutdown started.
      *
-     * @param end SHUTDOWN if it stays in the history of its slot, REMOVE if nothing shall be left of it
+     * @param end SHUTDOWN to keep it in the slot's history, REMOVE to delete it
      */
     static Task of(Draft draft, Task task, Desired end) {
         if (!task.wanted()) {
@@ -33,7 +33,7 @@ final class Leave {
         };
     }
 
-    /** The task at its end: nothing reaches it, so its agent may stop it. */
+    /** Returns the task marked as receiving no traffic, so that its agent may stop it. */
     static Task out(Task task, Desired end) {
         return task.serving(Serving.OUT).wanting(end);
     }

@@ -18,11 +18,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Objects that nothing refers to any more. */
+/** Removes objects that are no longer referenced. */
 final class Leftovers {
     private Leftovers() {}
 
-    /** Specs that neither a service, nor a task, nor a kept revision of a stack needs. */
+    /** Removes specs that no service, task or retained stack revision needs. */
     static void specs(Draft draft) {
         var unused = new ArrayList<SpecKey>();
         var kept = new TreeMap<ServiceId, SortedSet<SpecKey>>();
@@ -67,7 +67,7 @@ final class Leftovers {
         return keys;
     }
 
-    /** Networks on their way out, when the last task on them has ended; and gateways of nodes that are gone. */
+    /** Deletes networks that are being removed once their last task has ended, and the gateways of removed nodes. */
     static void networks(Draft draft) {
         var inUse = new TreeSet<NetworkId>();
         boolean looked = false;
@@ -97,7 +97,7 @@ final class Leftovers {
         }
     }
 
-    /** With the addresses that services have on it; what finds no room in this tick is left for the next. */
+    /** Removes the network and the virtual IPs on it. Changes that do not fit in this tick are left for the next. */
     private static void remove(Draft draft, NetworkId network) {
         for (var service : draft.state().services()) {
             if (service.addresses().containsKey(network)
@@ -133,7 +133,7 @@ final class Leftovers {
         }
     }
 
-    /** Stacks on their way out, when the last of their services is gone; what they own goes with them. */
+    /** Deletes stacks that are being removed, with everything they own, once their last service is gone. */
     static void stacks(Draft draft) {
         for (var stack : draft.state().stacks()) {
             if (!stack.removing() || !draft.reconciles(stack.id())) {
@@ -171,7 +171,10 @@ final class Leftovers {
         return false;
     }
 
-    /** Contents of stacks that no kept revision and no spec refers to, after a while: a deploy may be about to. */
+    /**
+     * Removes stack secrets and configs that no retained revision or spec references. Waits for a grace period, because
+     * a deploy may be about to use them.
+     */
     static void contents(Draft draft) {
         var references = new References(draft);
         for (var secret : draft.state().secrets()) {
@@ -201,7 +204,7 @@ final class Leftovers {
         return true;
     }
 
-    /** Answers that no client will ask for again. */
+    /** Removes request results that no client will retry. */
     static void answers(Draft draft) {
         var answers = draft.state().requests();
         OldAnswers.through(answers, draft.now()).ifPresent(through -> draft.put(new Change.RemoveAnswers(through)));

@@ -17,20 +17,22 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /*
- * A tick is a function of its inputs, so a service whose inputs are the very objects of the last tick, in which it
- * needed nothing, needs nothing now. Its inputs: the service, its tasks, the nodes, the settings and the stacks, what
- * nodes have applied if it asked for that, and the time if it asked to be looked at then. Specs never change under
- * their key. A service that waits for something else, such as room, is looked at in every tick.
- *
- * Comparing identities is safe: at worst, equal but other objects are looked at again. Services and their tasks are
- * walked side by side, as all are in order of id, so a tick over 10,000 sleeping services costs no look-ups.
+ * A tick is a function of its inputs, so a service that needed nothing in the last tick needs nothing now if its inputs
+ * are the same objects. Its inputs are the service, its tasks, the nodes, the settings, the stacks and, if it depends
+ * on them, the nodes' applied revisions and the time. A spec never changes under its key. A service that waits for
+ * anything else, such as capacity, is examined in every tick. Comparing by identity is safe: at worst, an equal but
+ * distinct object is examined again. Services and their tasks are both in ID order and are iterated together, so a tick
+ * over 10,000 sleeping services needs no lookups.
  */
 /**
- * What one leader remembers from tick to tick to save work. Never state: with an empty memo the same changes come out,
- * only later. A new leader starts with a new one; not for use by two threads.
+ * A cache that a leader keeps between ticks to skip unchanged services. It is not state: an empty memo produces the
+ * same changes, only more slowly. Each new leader starts with an empty memo. Not thread-safe.
  */
 public final class Memo {
-    /** A service that needed nothing. {@code followed}: empty if what nodes have applied does not matter to it. */
+    /**
+     * A service that needed no changes. {@code followed} is empty if the service does not depend on the nodes' applied
+     * revisions.
+     */
     private record Quiet(
             Service service, Table<TaskId, Task> tasks, Optional<Instant> wakeAt, Optional<Revision> followed) {}
 
@@ -40,10 +42,10 @@ public final class Memo {
     private Optional<Instant> sweepAt = Optional.empty();
     private SortedSet<Workload> skipped = Collections.emptySortedSet();
 
-    /** A memo of nothing: the first tick with it looks at everything. */
+    /** Creates an empty memo. The first tick that uses it examines everything. */
     public Memo() {}
 
-    /** What has to be looked at now. The services that sleep on are remembered, the others are not any more. */
+    /** Returns the work for this tick, and keeps only the services that are still asleep in the memo. */
     Agenda agenda(ClusterState state, Observed observed) {
         if (!skipped.equals(observed.skipped())) {
             // The last sweep did not cover the workloads that were skipped then.
@@ -51,7 +53,7 @@ public final class Memo {
             swept = Optional.empty();
         }
         boolean same = looked.map(before -> sameSurroundings(before, state)).orElse(false);
-        // Each write leaves an answer: no reason to look at everything else.
+        // Every write stores a request result, which must not trigger a sweep by itself.
         var answersAt = OldAnswers.due(state.requests());
         boolean sweeps = !swept.map(before -> sameObjects(before, state)).orElse(false)
                 || sweepAt.map(when -> !observed.now().isBefore(when)).orElse(false)
@@ -82,7 +84,7 @@ public final class Memo {
         return new Agenda(awake, sweeps, wakeAt);
     }
 
-    @SuppressWarnings("ReferenceEquality") // The very objects of the last tick, or it is looked at again.
+    @SuppressWarnings("ReferenceEquality") // Anything but the identical objects from the last tick is examined again.
     private static boolean sleeps(
             Quiet quiet, Service service, Table<TaskId, Task> tasks, Revision followed, Instant now) {
         return quiet.service() == service
@@ -91,12 +93,12 @@ public final class Memo {
                 && quiet.followed().map(followed::equals).orElse(true);
     }
 
-    @SuppressWarnings("ReferenceEquality") // As above.
+    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
     private static boolean sameSurroundings(ClusterState before, ClusterState now) {
         return before.nodes() == now.nodes() && before.settings() == now.settings() && before.stacks() == now.stacks();
     }
 
-    @SuppressWarnings("ReferenceEquality") // As above.
+    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
     private static boolean sameObjects(ClusterState before, ClusterState now) {
         return sameSurroundings(before, now)
                 && before.services() == now.services()
@@ -107,7 +109,7 @@ public final class Memo {
                 && before.logins() == now.logins();
     }
 
-    /** Remembers the services that the finished draft had nothing to do for. */
+    /** Records the services for which the finished draft had no work. */
     void learn(ClusterState state, Agenda agenda, Draft draft) {
         looked = Optional.of(state);
         if (agenda.sweeps()) {
@@ -115,7 +117,7 @@ public final class Memo {
             sweepAt = draft.wakes().ofCluster();
         }
         if (draft.full()) {
-            return; // What the tick had no room for looks as if nothing had been needed.
+            return; // Work that did not fit in the tick is indistinguishable from no work.
         }
         var learnt = new ArrayList<>(quiet);
         for (var id : agenda.awake()) {
@@ -133,7 +135,7 @@ public final class Memo {
         quiet = learnt;
     }
 
-    /** The tables of tasks for services asked for in order of id. */
+    /** Looks up the task tables of services, which must be requested in ID order. */
     private static final class TasksInOrder {
         private final List<ServiceId> ids = new ArrayList<>();
         private final List<Table<TaskId, Task>> tables = new ArrayList<>();

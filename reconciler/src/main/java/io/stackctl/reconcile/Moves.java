@@ -8,8 +8,8 @@ import io.stackctl.schedule.Place;
 import java.util.OptionalInt;
 
 /**
- * The tasks of a service that leave nodes which still serve, such as a drained one: as many at a time as its updates
- * replace. What serves nobody, and what a lost node had, is in nobody's way and is not counted.
+ * Limits how many tasks of a service move at once off nodes that still serve, such as drained nodes. The limit is the
+ * update parallelism. Tasks that are not serving, and tasks on lost nodes, do not count.
  */
 final class Moves {
     private final Draft draft;
@@ -21,7 +21,7 @@ final class Moves {
         this.service = service;
     }
 
-    /** Whether this task may go now; if it serves, it takes up room. */
+    /** Whether the task may move now. A serving task counts against the limit. */
     boolean begin(Task task) {
         if (draft.lost(task.node()) || !serves(task)) {
             return true;
@@ -53,7 +53,7 @@ final class Moves {
         if (staying.size() > 1) {
             return !draft.lost(staying.getFirst().node());
         }
-        // One that waits for a place, or fails again and again, must not hold the others up.
+        // A task that is pending or keeps failing must not block the others.
         return newest.alive()
                 && newest.node().isPresent()
                 && !draft.lost(newest.node())

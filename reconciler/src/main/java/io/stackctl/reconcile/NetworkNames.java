@@ -7,7 +7,10 @@ import io.stackctl.spec.NetworkAttachment;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Finds networks by name. While one is on its way out, a new one may have its name already, and is the one meant. */
+/**
+ * Finds networks by name. Ignores networks that are being removed, because a new network may already have the same
+ * name.
+ */
 final class NetworkNames {
     private final Draft draft;
     private final TreeMap<String, NetworkId> ids = new TreeMap<>();
@@ -25,7 +28,7 @@ final class NetworkNames {
         return Optional.ofNullable(ids.get(name)).flatMap(draft.state().networks()::get);
     }
 
-    /** Networks of the node itself, on which the cluster gives no addresses. */
+    /** Whether the attachment is to a node-local network, on which the cluster allocates no addresses. */
     boolean needsNone(NetworkAttachment attachment) {
         var network = find(attachment.network());
         return switch (network.map(it -> it.spec().driver()).orElse(attachment.network())) {

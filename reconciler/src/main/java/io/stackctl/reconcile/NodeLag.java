@@ -17,25 +17,32 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /*
- * In a busy cluster no node is ever at the newest revision. So each has a goal, the revision that was the newest when it reached the goal
- * before. It is late when it does not reach one in time, and stays so until it does.
+ * In a busy cluster, no node is ever at the newest revision. Each node therefore has a goal: the revision that was
+ * newest when it reached its previous goal. A node that misses a deadline is late until it reaches a goal in time.
  */
-/** Finds the nodes that have a session and still do not follow. Of one leadership; who was late before it stays so until it follows. */
+/**
+ * Detects nodes that have a session but are out of sync. An instance lasts for one leadership term. A node that was
+ * already out of sync stays so until it catches up.
+ */
 public final class NodeLag {
     private final Function<NodeId, Optional<Revision>> applied;
     private final SortedMap<NodeId, Goal> goals = new TreeMap<>();
 
-    /** {@code applied}: the revision that a node's names and ports follow; empty while it has no session. */
+    /**
+     * {@code applied} returns the revision that a node has applied to its DNS and load balancers, or empty if it has no
+     * session.
+     */
     public NodeLag(Function<NodeId, Optional<Revision>> applied) {
         this.applied = applied;
     }
 
     /**
-     * What a node has to reach.
+     * The revision that a node must reach next.
      *
-     * @param left of its time, which passes only while it has a session: a daemon that is away has a limit of its own
-     * @param since when it had that much; empty without a session
-     * @param missedBefore it came too late to the goal before
+     * @param left the remaining time, which elapses only while the node has a session; a disconnected daemon has a
+     *     separate timeout
+     * @param since when {@code left} was measured; empty without a session
+     * @param missedBefore whether the node reached its previous goal late
      */
     private record Goal(Revision revision, Duration left, Optional<Instant> since, boolean missedBefore) {
 
@@ -50,7 +57,7 @@ public final class NodeLag {
         }
     }
 
-    /** Nodes whose lag is not what the state says; of very many the first. */
+    /** Returns status updates for up to {@code most} nodes whose sync state differs from the stored state. */
     public List<Change> changes(ClusterState state, Instant now, int most) {
         look(state, now);
         var present = state.nodes()
@@ -72,7 +79,7 @@ public final class NodeLag {
         return changes;
     }
 
-    /** When to ask for {@link #changes} again, unless a node says something before. {@code state}: the newest. */
+    /** When to call {@link #changes} again if no node reports earlier. {@code state} must be the newest state. */
     public Optional<Instant> wakeAt(ClusterState state, Instant now) {
         return state.nodes()
                 .values()

@@ -12,12 +12,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What only the leader knows, and what is an input of a tick but never state: the time, and how far each node came.
+ * The inputs of a tick that only the leader knows and that are never stored: the time, and each node's progress.
  *
  * @param now never before {@link io.stackctl.cluster.ClusterState#at()}
  * @param since when this leader was elected
- * @param nodes those with a session; a node that is missing has been silent since this leader began
- * @param timetable of services that have a schedule
+ * @param nodes the nodes that have a session; a missing node has not been in contact since the election
+ * @param timetable evaluates the cron schedules of services
  * @param skipped workloads that the tick must leave alone, for example because they are quarantined
  */
 public record Observed(
@@ -31,17 +31,17 @@ public record Observed(
     public Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes, Timetable timetable) {
         this(now, since, nodes, timetable, Collections.emptySortedSet());
     }
-    /** Without services that have a schedule. */
+    /** For a cluster without scheduled services. */
     public Observed(Instant now, Instant since, SortedMap<NodeId, NodeSight> nodes) {
         this(now, since, nodes, Timetable.NONE);
     }
 
     /**
-     * One node as the leader sees it.
+     * The leader's view of one node.
      *
-     * @param connected its session is open and it was heard of lately
-     * @param applied the newest revision that its names and load balancers follow
-     * @param heard when anything was heard of it last
+     * @param connected whether its session is open and it was recently in contact
+     * @param applied the newest revision that it has applied to its DNS and load balancers
+     * @param heard when the last message from it arrived
      */
     public record NodeSight(boolean connected, Revision applied, Instant heard) {}
 
@@ -60,7 +60,9 @@ public record Observed(
         return new Observed(now, since, nodes, timetable, workloads);
     }
 
-    /** When this leader heard of a node last: of one with a session just now, and of none before its election. */
+    /**
+     * The time of the last contact with a node: now if it is connected, and never earlier than this leader's election.
+     */
     Instant heard(NodeId node) {
         var sight = nodes.get(node);
         if (sight == null) {

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers that no client will ask for again: too old, or too many. They go in batches, with one change each, so that not
- * every write has to forget another.
+ * Expires request results by age and by count. They are removed in batches, one change per batch, so that not every
+ * write has to remove one.
  */
 final class OldAnswers {
     private OldAnswers() {}
 
-    /** When the oldest have to go; empty when there are none. Too many have to go at once. */
+    /** When the oldest results expire: immediately if there are too many, and empty if there are none. */
     static Optional<Instant> due(Answers answers) {
         if (answers.size() > Limits.REQUESTS + Limits.REQUESTS_AT_ONCE) {
             return Optional.of(Instant.MIN);
@@ -28,7 +28,7 @@ final class OldAnswers {
         return Optional.empty();
     }
 
-    /** The newest revision whose answers go now, with all before it; empty while none has to. */
+    /** The newest revision whose results expire now, along with all earlier results. Empty if none are due. */
     static Optional<Revision> through(Answers answers, Instant now) {
         if (due(answers).filter(when -> !now.isBefore(when)).isEmpty()) {
             return Optional.empty();

@@ -4,7 +4,9 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Constraints;
 
-/** Whether a task must be replaced for its service's spec. Source of the rule: Docker's test for stale tasks. */
+/**
+ * Decides whether a task must be replaced to match its service's spec. The rule follows Docker's test for stale tasks.
+ */
 final class Outdated {
     private Outdated() {}
 

@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The services' own addresses, one on each of their networks. They stay whatever becomes of the tasks, so clients may keep
- * what a name once led to.
+ * Allocates a service's virtual IPs, one on each of its networks. They are independent of the tasks, so clients can
+ * cache DNS responses.
  */
 final class OwnAddresses {
     private OwnAddresses() {}
 
-    /** Takes back what lies on networks that the service has left, and gives it what it lacks. */
+    /** Releases the virtual IPs on networks that the service has left, and allocates the missing ones. */
     static void give(Draft draft, Service service) {
         if (!draft.state().settings().joinsNodes()) {
             return;
@@ -45,7 +45,7 @@ final class OwnAddresses {
         }
     }
 
-    /** Not before the network reaches over the nodes; false also when it has no address left. */
+    /** Returns false if the network has no VXLAN yet or no free address. */
     private static boolean give(Draft draft, Service service, Network network) {
         if (network.vxlan().isEmpty()) {
             return false;
@@ -66,7 +66,10 @@ final class OwnAddresses {
         return true;
     }
 
-    /** A network is left when the last task that had to go for it has ended, and none may come back by a rollback. */
+    /**
+     * Releases a virtual IP once the last outdated task on its network has ended and no rollback can return the service
+     * to that network.
+     */
     private static void takeBack(Draft draft, Service service) {
         var specs = new TreeSet<SpecKey>();
         specs.add(service.spec());

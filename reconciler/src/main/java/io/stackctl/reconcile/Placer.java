@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Gives tasks their nodes, and tells those that find none why. */
+/** Assigns tasks to nodes, and records the reason on each task that cannot be scheduled. */
 final class Placer implements Stage {
-    /** A task without a node, and what its slot still holds that it will have given back when the task starts. */
+    /** An unscheduled task, with the older tasks of its slot whose resources are released by the time it starts. */
     private record Candidate(Service service, Task task, List<Task> forerunners, Optional<Task> beside) {}
 
     @Override
@@ -46,8 +46,8 @@ final class Placer implements Stage {
             var noPort = Ports.whyNone(service);
             for (var place : draft.roster(service).places()) {
                 for (var task : place.tasks()) {
-                    // Preparing is an attempt as well: an image that cannot be had must not be asked for without a
-                    // pause.
+                    // Preparation also counts as an attempt: an unavailable image must not be pulled again without a
+                    // delay.
                     boolean due = !draft.now().isBefore(task.notBefore());
                     if (due && Allocator.unplaced(task) && Addresses.complete(draft, task)) {
                         if (noPort.isPresent()) {
@@ -68,7 +68,7 @@ final class Placer implements Stage {
                         && other.alive()
                         && other.node().isPresent())
                 .toList();
-        // Once it may run, it does not wait for anybody's room any more.
+        // Once the task may run, it no longer waits for another task's resources.
         return task.after().isPresent() && task.desired() == Desired.READY
                 ? new Candidate(service, task, older, Optional.empty())
                 : new Candidate(
@@ -95,7 +95,7 @@ final class Placer implements Stage {
     }
 
     private static void placeAlone(Draft draft, NodeLoads loads, Candidate candidate) {
-        // What the task replaces holds its place only until the task starts.
+        // The replaced tasks hold their resources only until this task starts.
         candidate.forerunners().forEach(loads::remove);
         var task = candidate.task();
         var placements =

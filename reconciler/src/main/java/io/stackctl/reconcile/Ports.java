@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The published ports of services: those of the spec, with a number chosen by the cluster where the spec has none. */
+/** Allocates the published ports of services, assigning a port number where the spec has none. */
 final class Ports {
     private record Taken(PortSpec.Protocol protocol, int number) implements Comparable<Taken> {
         @Override
@@ -37,7 +37,7 @@ final class Ports {
         }
     }
 
-    /** Why tasks have to wait for a port of their service; empty when they need not. */
+    /** The reason that the service's tasks wait for a published port, or empty if they do not. */
     static Optional<String> whyNone(Service service) {
         return service.ports().stream().anyMatch(Ports::chosen)
                 ? Optional.of("no free published port (" + Limits.DYNAMIC_PORT_FIRST + "-" + Limits.DYNAMIC_PORT_LAST
@@ -45,12 +45,12 @@ final class Ports {
                 : Optional.empty();
     }
 
-    /** The cluster has to choose its number still. In host mode, the engine does. */
+    /** Whether the cluster has yet to assign the port number. In host mode, the engine assigns it. */
     private static boolean chosen(PortSpec port) {
         return port.mode() == PortSpec.PublishMode.INGRESS && port.published().isEmpty();
     }
 
-    /** A number that was chosen once stays with the container's port. */
+    /** An assigned port number stays with its target port. */
     private static List<PortSpec> kept(List<PortSpec> spec, List<PortSpec> before) {
         if (spec.stream().noneMatch(Ports::chosen)) {
             return spec;

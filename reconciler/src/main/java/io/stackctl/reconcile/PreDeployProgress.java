@@ -6,7 +6,10 @@ import io.stackctl.plan.ReleaseCancellation;
 import io.stackctl.plan.WaitingRevision;
 import io.stackctl.release.Release;
 
-/** Advances a release whose pre-deploy commands run: starts their dependencies, then moves the services or cancels the release. */
+/**
+ * Advances a release whose pre-deploy commands are running: starts their dependencies, then updates the services or
+ * cancels the release.
+ */
 final class PreDeployProgress {
     private PreDeployProgress() {}
 

@@ -7,18 +7,18 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 
 /**
- * A program may call others, and be called, from its first moment on. So before it starts, the nodes that share a network with
- * it know where it is, as far as they can be waited for.
+ * Delays a task's start until the nodes on its networks know where it is, or until a timeout. A container may open or
+ * accept connections as soon as it starts.
  */
 final class Reach {
     private Reach() {}
 
-    /** What a task that is placed now remembers of that. */
+    /** The revision to record on a task that is scheduled now. */
     static Revision placedIn(Draft draft, Task task) {
         return draft.state().settings().joinsNodes() && !task.addresses().isEmpty() ? draft.revision() : Revision.ZERO;
     }
 
-    /** Whether those nodes follow the revision in which the task was placed, or were given their time to. */
+    /** Whether those nodes have applied the revision that scheduled the task, or the timeout has passed. */
     static boolean known(Draft draft, Service service, Task task) {
         if (task.placed().equals(Revision.ZERO) || task.node().isEmpty()) {
             return true;
@@ -32,7 +32,7 @@ final class Reach {
         return false;
     }
 
-    /** A network that only one node has concerns nobody else. */
+    /** A network that exists on only one node affects no other node. */
     private static boolean followed(Draft draft, Task task) {
         for (var given : task.addresses()) {
             var gateways =

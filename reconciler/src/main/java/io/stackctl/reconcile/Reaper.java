@@ -7,7 +7,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
 import java.util.ArrayList;
 
-/** Forgets what has ended: tasks beyond the history, then what nothing needs any more. */
+/** Deletes ended tasks beyond the history limit, then unreferenced objects. */
 final class Reaper implements Stage {
     @Override
     public void run(Draft draft) {
@@ -38,7 +38,7 @@ final class Reaper implements Stage {
         draft.put(new Change.RemoveService(service.id()));
     }
 
-    /** The newest task of a slot is kept in any case: a slot that was given up is known by it. */
+    /** Always keeps a slot's newest task, because it marks a slot whose restarts are exhausted. */
     private static void reap(Draft draft, Place place, int history) {
         var changes = new ArrayList<Change>();
         int excess = history < 0 ? 0 : place.tasks().size() - Math.max(1, history);
@@ -55,7 +55,7 @@ final class Reaper implements Stage {
         }
     }
 
-    /** Nobody wants it, and no agent has it. One that was never placed leaves nothing behind. */
+    /** Whether the task is unwanted and no agent runs it. A task that was never scheduled leaves nothing behind. */
     private static boolean over(Task task) {
         return !task.wanted() && (!task.alive() || task.node().isEmpty());
     }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings the cluster nearer to what is wanted: state in, changes out. No threads, no clock, no IO; all that a rollout, a
- * restart or a deadline needs to go on is in the state, so a new leader just ticks.
+ * Computes the changes that move the cluster toward its desired state. It uses no threads, clock or I/O. Everything
+ * that a rollout, restart or deadline needs is in the state, so a new leader simply continues to tick.
  */
 public final class Reconciler {
-    /** In this order; each stage sees the changes of those before it. */
+    /** The stages run in this order, and each sees the changes of the earlier stages. */
     private static final List<Stage> STAGES = List.of(
             new Evacuator(),
             new Restarter(),
@@ -25,17 +25,17 @@ public final class Reconciler {
     private Reconciler() {}
 
     /**
-     * Looks at everything.
+     * Runs a tick that examines everything.
      *
-     * @param state as of the last transaction; the changes are based on its revision
-     * @param ids for new objects; some may be taken and not used
+     * @param state the state after the last transaction; the changes are based on its revision
+     * @param ids generates IDs for new objects; some IDs may go unused
      */
     public static Tick tick(ClusterState state, Observed observed, Ids ids) {
         var agenda = Agenda.everything(state).without(observed.skipped(), state);
         return result(agenda, run(new Draft(state, observed, ids, agenda)));
     }
 
-    /** Comes to the same changes, without looking at what {@code memo} knows to need nothing. */
+    /** Produces the same changes, but skips whatever {@code memo} knows to need no work. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Memo memo) {
         var agenda = memo.agenda(state, observed).without(observed.skipped(), state);
         if (agenda.isEmpty()) {
@@ -55,7 +55,7 @@ public final class Reconciler {
         return draft;
     }
 
-    /** After changes, look again at once: one thing done may allow the next. */
+    /** After any change, tick again immediately, because one change may enable the next. */
     static Tick result(Agenda agenda, Draft draft) {
         var changes = draft.changes();
         var wakeAt = changes.isEmpty() && !draft.full()

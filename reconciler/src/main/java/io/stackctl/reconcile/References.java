@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Which contents the kept revisions and the specs of the state refer to. Collected when first asked for. */
+/** The secrets and configs that retained revisions and stored specs reference. Collected on first use. */
 final class References {
     private record Content(String name, ContentVersion version) implements Comparable<Content> {
         @Override

@@ -14,19 +14,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The new task of an outdated slot. */
+/** Replaces the task of an outdated slot. */
 final class Replacement {
     private Replacement() {}
 
-    /** Whether anybody would miss what the slot has now. */
+    /** Whether the slot has a serving task. */
     static boolean serves(Place place) {
         return place.tasks().stream()
                 .anyMatch(task -> task.staying() && task.serving() instanceof Serving.In && task.alive());
     }
 
     /**
-     * Puts a new task into the slot. The best of the old ones stays until the new one can take over; what does not run
-     * goes at once. All of it happens, or nothing.
+     * Atomically puts a new task into the slot. The best old task stays until the new task can take over; tasks that
+     * are not running stop immediately.
      */
     static void of(Draft draft, Service service, Place place, Rollout.Order order) {
         var old = best(place);
@@ -45,7 +45,7 @@ final class Replacement {
         draft.put(changes);
     }
 
-    /** The slot's new tasks while the old one still serves, and they do not. */
+    /** The slot's new tasks that are not serving yet while an old task still serves. */
     static List<Task> notYetNeeded(Draft draft, Service service, Place place) {
         boolean served = place.staying().stream()
                 .anyMatch(task ->
@@ -55,7 +55,7 @@ final class Replacement {
                 .toList();
     }
 
-    /** The one that users would miss most; of equal ones the older. */
+    /** The most valuable task: serving before running before neither, and the oldest on a tie. */
     private static Optional<Task> best(Place place) {
         return place.staying().stream()
                 .max(Comparator.comparingInt(Replacement::worth).thenComparing(Task::born, Comparator.reverseOrder()));
@@ -73,9 +73,9 @@ final class Replacement {
     }
 
     /**
-     * Ends what no slot needs beside another task of its: those of a spec that is not wanted any more beside an older one
-     * that is right, for a rollback keeps what is still there of the spec before; and all but the best of those that an
-     * update left which was overtaken. They would still come up, and take over from a task that works.
+     * Stops redundant tasks, which would otherwise start and take over from a working task. These are outdated tasks
+     * next to an older, up-to-date task, since a rollback keeps the surviving tasks of the previous spec, and all but
+     * the best task left by a superseded update.
      */
     static void dropUnneeded(Draft draft, Service service) {
         for (var place : draft.roster(service).places()) {

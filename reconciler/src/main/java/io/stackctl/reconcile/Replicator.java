@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives each service its slots: fills those that are missing, and empties those that are too many. */
+/** Gives each service the required slots: fills missing slots and empties surplus slots. */
 final class Replicator implements Stage {
     @Override
     public void run(Draft draft) {
@@ -37,7 +37,7 @@ final class Replicator implements Stage {
         }
     }
 
-    /** A job has so many tasks at once. */
+    /** The number of slots that may be filled now. A replicated job limits its concurrent tasks. */
     private static int room(Mode mode, Slots slots) {
         if (!(mode instanceof Mode.ReplicatedJob(int concurrent, int _))) {
             return Integer.MAX_VALUE;
@@ -64,7 +64,10 @@ final class Replicator implements Stage {
         }
     }
 
-    /** A new task for an empty slot. One that is still on its way out there must have ended before it starts. */
+    /**
+     * Creates a task for an empty slot. It starts only after any task that is still shutting down in that slot has
+     * ended.
+     */
     private static boolean fill(Draft draft, Service service, Slot slot, boolean ofNewSpec) {
         var after = dying(draft.roster(service).place(slot));
         return draft.put(
@@ -79,7 +82,7 @@ final class Replicator implements Stage {
                 .map(Task::id);
     }
 
-    /** Nothing of the slot shall be left. */
+    /** Removes all tasks of the slot. */
     static void empty(Draft draft, Place place) {
         var changes = new ArrayList<Change>();
         for (var task : place.tasks()) {

@@ -12,7 +12,7 @@ import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import java.util.Optional;
 
-/** Closes tasks that ended while they were wanted, and gives their slot another attempt if the policy allows one. */
+/** Finalizes tasks that ended while they were wanted, and creates another attempt if the restart policy allows it. */
 final class Restarter implements Stage {
     @Override
     public void run(Draft draft) {
@@ -45,14 +45,17 @@ final class Restarter implements Stage {
         }
     }
 
-    /** It was to run once, and did what it was for. */
+    /** Whether a run-once task completed successfully. */
     private static boolean ranOnce(Draft draft, Service service, Task ended) {
         return ended.phase() == Phase.COMPLETE
                 && draft.spec(service).restart().condition() == Restart.Condition.NONE
                 && !Outdated.is(draft, service, ended);
     }
 
-    /** Ends those that the one which ran was to follow: left there, they would be replaced by another that runs again. */
+    /**
+     * Stops the outdated tasks that the completed task was meant to replace. If they stayed, they would be replaced
+     * again and the work would run twice.
+     */
     private static void relieve(Draft draft, Service service, Place place) {
         for (var task : place.tasks()) {
             if (task.staying() && task.alive() && Outdated.is(draft, service, task)) {
@@ -61,7 +64,7 @@ final class Restarter implements Stage {
         }
     }
 
-    /** The task that was to replace the ended one is there already. */
+    /** Whether a replacement for the ended task already exists. */
     private static boolean covered(Place place, Task ended) {
         for (var task : place.tasks()) {
             if (task.staying() && task.alive() && task.born().compareTo(ended.born()) > 0) {
@@ -71,7 +74,7 @@ final class Restarter implements Stage {
         return false;
     }
 
-    /** The ended task was to replace another one that still fills the slot, for a spec that is not wanted any more. */
+    /** Whether the ended task has an outdated spec and was meant to replace a task that still fills the slot. */
     private static boolean superseded(Draft draft, Service service, Place place, Task ended) {
         for (var task : place.tasks()) {
             if (task.staying() && task.alive() && !task.id().equals(ended.id())) {
@@ -82,10 +85,10 @@ final class Restarter implements Stage {
     }
 
     private static Optional<Task> next(Draft draft, Service service, Task ended) {
-        // A task that has to wait for its forerunner is followed by one that has to wait as well.
+        // If the ended task had to wait for a predecessor, its successor must wait too.
         Optional<TaskId> after = ended.after().map(_ -> ended.id());
         var attempts = counted(draft, service, ended);
-        // The service's own policy, not that of the spec which the task ran: it changes in place.
+        // Use the service's current restart policy, not that of the task's spec: the policy is updated in place.
         var spec = draft.spec(service);
         if (ended.phase() == Phase.ORPHANED) {
             return Retry.elsewhere(spec.restart(), ended)
@@ -102,7 +105,9 @@ final class Restarter implements Stage {
                         retry.attempts().early(attempts.early())));
     }
 
-    /** With the early failures of the rollout in hand, if the ended task was of its making. */
+    /**
+     * Returns the attempts with the current rollout's early failures counted, if that rollout created the ended task.
+     */
     private static Attempts counted(Draft draft, Service service, Task ended) {
         if (!(service.progress() instanceof Progress.Rolling rolling)
                 || ended.born().compareTo(rolling.born()) < 0) {

@@ -14,14 +14,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The next attempt of a slot whose task ended by itself: when it may start, and the count with it. The policy is
- * Docker's; the growing delay is ours.
+ * The next attempt for a slot whose task ended on its own: its earliest start and the updated restart counts. The
+ * restart policy follows Docker; the exponential backoff is specific to stackctl.
  */
 record Retry(Instant notBefore, Attempts attempts) {
-    /** How long restarts are remembered at least: the scheduler avoids nodes where tasks failed in this time. */
+    /**
+     * The minimum time that restarts are remembered. The scheduler avoids nodes where tasks failed within this period.
+     */
     private static final Duration REMEMBERED = Duration.ofMinutes(5);
 
-    /** Empty when the policy allows no further attempt. {@code job}: ending with success is what the task is for. */
+    /**
+     * Returns empty if the policy allows no further attempt. {@code job} is true if the task is meant to run to
+     * completion.
+     */
     static Optional<Retry> of(Restart policy, boolean job, Task ended) {
         if (!allows(policy.condition(), job, ended.phase()) || exhausted(policy, ended)) {
             return Optional.empty();
@@ -36,8 +41,8 @@ record Retry(Instant notBefore, Attempts attempts) {
     }
 
     /**
-     * Whether a task that was lost, or cannot stay on its node, may be followed by another: nobody knows how far it came. One
-     * that was never let run did nothing yet.
+     * Whether a task that was lost or must leave its node may be replaced, given that its progress is unknown. A task
+     * that was never allowed to run can always be replaced.
      */
     static boolean elsewhere(Restart policy, Task task) {
         return policy.condition() != Restart.Condition.NONE || task.desired() == Desired.READY;
@@ -72,7 +77,7 @@ record Retry(Instant notBefore, Attempts attempts) {
                 .orElse(false);
     }
 
-    /** The policy's delay for the first few restarts in a row, then twice as long each time. */
+    /** Returns the policy's delay for the first few consecutive restarts, then doubles it for each further restart. */
     static Duration delay(Duration policy, int row) {
         int doublings = row - Limits.RESTARTS_AT_POLICY_DELAY;
         if (doublings <= 0 || policy.compareTo(Limits.RESTART_DELAY_MOST) >= 0) {

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The tasks of one service by slot. It follows the changes of a draft: a stage that makes five thousand tasks would sort
- * all of them again for each one otherwise.
+ * Indexes the tasks of one service by slot. It is updated incrementally with the draft; otherwise a stage that creates
+ * five thousand tasks would sort all of them again for each task.
  */
 final class Roster {
     private static final Comparator<Task> AGE = Comparator.comparing(Task::born);
 
     private final TreeMap<Slot, Place> bySlot = new TreeMap<>();
-    /** All of them; empty after a change. */
+    /** The cached list of all slots; cleared by every change. */
     private Optional<List<Place>> places = Optional.empty();
 
     private Roster() {}
@@ -30,7 +30,7 @@ final class Roster {
         return roster;
     }
 
-    /** In the order of the slots, as they are now; what is put later is not in this list. */
+    /** A snapshot of the slots, in order. It does not reflect later changes. */
     List<Place> places() {
         var known = places.orElseGet(() -> List.copyOf(bySlot.values()));
         places = Optional.of(known);
@@ -41,7 +41,7 @@ final class Roster {
         return Optional.ofNullable(bySlot.get(slot));
     }
 
-    /** A task of the service, new or changed. */
+    /** Adds or updates a task of the service. */
     void put(Task task) {
         var tasks = others(task);
         int at = 0;

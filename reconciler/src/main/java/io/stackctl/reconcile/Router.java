@@ -10,8 +10,8 @@ import io.stackctl.cluster.Task;
 import java.time.Instant;
 
 /**
- * Moves tasks into the load balancers and out of them. A task that goes is out of all of them, and had its time to end
- * open connections, before its agent hears that it shall stop.
+ * Adds tasks to the load balancers and removes them. Before its agent is told to stop it, a task is removed from every
+ * load balancer and given time to drain open connections.
  */
 final class Router implements Stage {
     @Override
@@ -62,7 +62,7 @@ final class Router implements Stage {
         }
     }
 
-    /** Whether other nodes will pass on connections for that task to its node, which must not refuse them. */
+    /** Whether other nodes will forward connections for the task to its node, which must be ready to accept them. */
     private static boolean passedOn(Draft draft, Service service, Task task) {
         return !service.transit().isEmpty()
                 && draft.state().nodes().size() > 1
@@ -72,7 +72,10 @@ final class Router implements Stage {
                         .isPresent();
     }
 
-    /** A task whose process is gone gets no traffic. Nor does one on a lost node, unless it is all there is: then trying it costs nothing. */
+    /**
+     * A task whose process has exited gets no traffic. Neither does a task on a lost node, unless no other task serves:
+     * then there is no harm in trying it.
+     */
     private static void suspend(Draft draft, Service service, Task task) {
         if (!task.alive()) {
             draft.put(task.serving(Serving.OUT));

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /*
- * Each run has a slot of its own, with a number that only grows. The time of the next one is in the state, and moves on in the very
- * transaction that begins a run: whoever leads then neither leaves one out nor begins one twice. Runs that were due while nobody led are
- * one run, which begins late.
+ * Each run gets its own slot, with an increasing number. The next run time is stored in the state and advances in the
+ * same transaction that starts a run, so a leader change neither skips nor duplicates a run. Runs that were due while
+ * there was no leader are merged into one late run.
  */
-/** Begins the runs of services that have a schedule. */
+/** Starts the runs of services that have a cron schedule. */
 final class Runs {
     private Runs() {}
 
@@ -59,7 +59,7 @@ final class Runs {
             }
             case REPLACE -> {
                 going.forEach(task -> changes.add(new Change.PutTask(Leave.of(draft, task, Desired.SHUTDOWN))));
-                // In the place of the last one it begins when that has ended.
+                // The new run takes the last run's slot and starts once that run has ended.
                 changes.add(
                         going.isEmpty()
                                 ? run(draft, service, places)

@@ -4,11 +4,11 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
 
-/** How far the nodes of the cluster came in following it. */
+/** The revision that all nodes have applied. */
 record Sights(Revision followed) {
     /**
-     * {@code followed} is what the slowest node has applied. A node that is down or behind is not waited for; one that this leader
-     * has not heard of yet counts as having applied nothing.
+     * {@code followed} is the revision applied by the slowest node. Nodes that are down or out of sync are ignored. A
+     * node that has not yet contacted this leader counts as having applied nothing.
      */
     static Sights of(ClusterState state, Observed observed) {
         var slowest = new Revision(Long.MAX_VALUE);

@@ -14,14 +14,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Makes the transitions of a release that need no operator, and prunes what a settled release left behind. */
+/** Performs the automatic transitions of a release, and prunes the leftovers of a settled release. */
 final class StackResults {
     private StackResults() {}
 
-    /** Looks at the services as they were before this tick, because the sweep that calls it follows changes of the state. */
+    /**
+     * Reads the services as they were before this tick, because the sweep that calls this method is triggered by state
+     * changes.
+     */
     static void run(Draft draft) {
         for (var stack : draft.before().stacks()) {
-            // A release that failed in this very tick is decided already.
+            // A release that failed in this tick is already decided.
             if (draft.reconciles(stack.id())
                     && draft.state().stacks().get(stack.id()).equals(Optional.of(stack))) {
                 Release.of(draft.before(), stack)
@@ -35,7 +38,10 @@ final class StackResults {
         }
     }
 
-    /** Undoes failed releases, in the transaction that found the failure where it has room: no request can come between. */
+    /**
+     * Rolls back failed releases. If there is room, this happens in the transaction that detected the failure, so no
+     * request can intervene.
+     */
     static void undoFailed(Draft draft) {
         for (var stack : draft.state().stacks()) {
             Release.of(draft.state(), stack)
@@ -53,7 +59,10 @@ final class StackResults {
                 replaced(release, release.revision().with(StackRevision.Result.FAILED)));
     }
 
-    /** For rollouts that begin in the last stage: no task that this tick created is theirs. */
+    /**
+     * The start position for rollouts that begin in the last stage, so that no task created in this tick counts toward
+     * them.
+     */
     static Birth afterThisTick(Draft draft) {
         return new Birth(draft.revision(), Integer.MAX_VALUE);
     }
@@ -78,8 +87,8 @@ final class StackResults {
     private static void advance(Draft draft, Release release) {
         var revision = release.revision();
         if (revision.waits()) {
-            // A change made in this tick brings another sweep; waiting for it gives the same result with and without
-            // the memo.
+            // A change made in this tick triggers another sweep. Waiting for that sweep gives the same result with and
+            // without the memo.
             if (release.owned()
                     .allMatch(service ->
                             draft.state().services().get(service.id()).equals(Optional.of(service)))) {
@@ -110,12 +119,15 @@ final class StackResults {
         return partlyRolledBack(release) ? StackRevision.Result.FAILED : StackRevision.Result.SETTLED;
     }
 
-    /** Without a fallback, a failed service returns to its previous spec alone. With one, the whole stack is rolled back instead. */
+    /**
+     * Without a fallback revision, a failed service rolls back to its previous spec on its own. With one, the whole
+     * stack is rolled back instead.
+     */
     private static boolean partlyRolledBack(Release release) {
         return release.fallback().isEmpty() && release.services().anyMatch(service -> !release.drives(service));
     }
 
-    /** The other services of such a release do not hold a successful canary. */
+    /** Marks the canaries of the other services in such a release as paused by a failure. */
     private static List<Change> failedCanaries(Draft draft, Release release) {
         return release.services()
                 .filter(service -> service.canary().isPresent() && !service.stopped())
@@ -128,8 +140,9 @@ final class StackResults {
     }
 
     /**
-     * A settled revision is what later releases roll back to, so it must not name a spec whose tasks never proved themselves. That happens when a
-     * service rolled itself back, and in state stored by b0a0f09, where a manual update created no revision.
+     * Later releases roll back to a settled revision, so it must not reference a spec whose tasks never came up. That
+     * can happen when a service rolled itself back, and in state stored by b0a0f09, where a manual update created no
+     * revision.
      */
     private static StackRevision proved(Release release) {
         var services = new TreeMap<>(release.revision().services());

@@ -1,6 +1,6 @@
 package io.stackctl.reconcile;
 
-/** One concern of a tick. It reads the draft, with the changes of the stages before it, and adds its own. */
+/** One step of a tick. It reads the draft, including the changes of earlier stages, and adds its own changes. */
 interface Stage {
     void run(Draft draft);
 }

@@ -5,23 +5,26 @@ import io.stackctl.schedule.Place;
 import java.util.Optional;
 
 /**
- * How far a rollout came with one slot.
+ * The rollout state of one slot.
  *
- * @param failure the task that failed, if the slot counts as failed
+ * @param failure the failed task, if the slot counts as failed
  */
 record Standing(Place place, Stage stage, Optional<Task> failure) {
     enum Stage {
-        /** It has to be replaced still. */
+        /** The slot has yet to be updated. */
         OUTDATED,
-        /** Its new task takes a place in the rollout's window. */
+        /** The slot's new task occupies a place in the update window. */
         IN_WORK,
-        /** Its new task serves, and is only watched. A slot that failed, too: it must not hold the others up. */
+        /**
+         * The slot's new task is serving and is only monitored. Also used for a failed slot, which must not block the
+         * others.
+         */
         WATCHED,
-        /** Nothing more is expected of it. */
+        /** The slot needs no further work. */
         DONE,
-        /** It will not serve under this spec: it was given up, or its time is over. */
+        /** The slot will not serve under this spec: its restarts are exhausted or its progress deadline has passed. */
         HOPELESS,
-        /** It cannot be replaced now, as its node takes no tasks; it is caught up with later. */
+        /** The slot cannot be updated now because its node accepts no tasks. It is updated later. */
         LEFT_OUT
     }
 }

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Where the slots of a service stand in its rollout, in the order of the slots. */
+/** The rollout states of a service's slots, in slot order. */
 record Standings(List<Standing> all) {
     static Standings of(Draft draft, Service service, Progress.Rolling rolling) {
         var all = new ArrayList<Standing>();
@@ -67,7 +67,7 @@ record Standings(List<Standing> all) {
                 .orElseGet(() -> untouched(draft, place));
     }
 
-    /** The slot has a task of the right spec. {@code mixed}: and an outdated one. */
+    /** Classifies a slot that has an up-to-date task. {@code mixed} is true if it also has an outdated task. */
     private static Standing current(
             Draft draft, Service service, Progress.Rolling rolling, Place place, Task task, boolean mixed) {
         boolean made = Watch.made(draft, service, rolling, task);
@@ -86,7 +86,8 @@ record Standings(List<Standing> all) {
             return new Standing(place, Standing.Stage.HOPELESS, failure);
         }
         if (!mixed && task.rests(draft.now())) {
-            // It was made when the run before ended, and the next slot's turn comes when the delay after that is over.
+            // The task was created when the previous run ended, so the update delay for the next slot counts from
+            // then.
             var next =
                     task.createdAt().plus(Watch.policy(draft, service, rolling).delay());
             boolean over = !made || passed(draft, service, next);
@@ -101,7 +102,10 @@ record Standings(List<Standing> all) {
                 place, failed || (!made && !mixed) ? Standing.Stage.WATCHED : Standing.Stage.IN_WORK, failure);
     }
 
-    /** The slot cannot go elsewhere, and is not to keep those of other nodes from their turn. A job needs no clients to do its work. */
+    /**
+     * A global slot cannot move, and must not block the update of other nodes. Jobs are exempt because they need no
+     * traffic.
+     */
     private static boolean waitsForItsNode(Draft draft, Service service, Place place) {
         return place.slot() instanceof Slot.OnNode(var node)
                 && draft.behind(node)
@@ -117,7 +121,7 @@ record Standings(List<Standing> all) {
         return passed(draft, service, since.plus(policy.monitor())) ? Standing.Stage.DONE : Standing.Stage.WATCHED;
     }
 
-    /** The rollout's own task has ended, and no other took its place. */
+    /** Classifies a slot whose task from this rollout ended without a replacement. */
     private static Standing ended(Draft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
         boolean early = task.attempts().early() > 0 || Watch.endedEarly(draft, service, rolling, task);
         boolean well = task.phase() == Phase.COMPLETE && !early;
@@ -132,7 +136,7 @@ record Standings(List<Standing> all) {
                 place, replaceable(draft, place) ? Standing.Stage.OUTDATED : Standing.Stage.LEFT_OUT, Optional.empty());
     }
 
-    /** The newest task of this rollout in a slot that has none any more. */
+    /** The newest ended task that this rollout created in the slot. */
     private static Optional<Task> tried(Draft draft, Service service, Progress.Rolling rolling, Place place) {
         Optional<Task> tried = Optional.empty();
         for (var task : place.tasks()) {
@@ -143,7 +147,7 @@ record Standings(List<Standing> all) {
         return tried.or(() -> place.givenUp().filter(task -> !Outdated.is(draft, service, task)));
     }
 
-    /** Whether a new task for the slot could be placed at all. */
+    /** Whether a new task for the slot could be scheduled at all. */
     static boolean replaceable(Draft draft, Place place) {
         return switch (place.slot()) {
             case Slot.Replica _ -> true;
@@ -159,10 +163,10 @@ record Standings(List<Standing> all) {
     }
 
     /**
-     * A slot that keeps failing has the time from the start of the rollout, any other from its task's own start. What
-     * fails again and again is given up when half of that is over: not sooner, for it may wait for another service, whose
-     * image is still on its way. Where the next attempt after a failure is due only when the time is over, as with a
-     * timetable, nothing is waited for.
+     * The progress deadline counts from the start of the rollout for a slot that keeps failing, and from the task's own
+     * start otherwise. A crash-looping slot is abandoned after half the deadline but no sooner, because it may be
+     * waiting for another service whose image is still being pulled. If the next attempt after a failure is due only
+     * after the deadline, as with periodic tasks, the slot is overdue immediately.
      */
     private static boolean overdue(Draft draft, Service service, Progress.Rolling rolling, Task task) {
         boolean fails = task.attempts().consecutive() >= Limits.RESTARTS_AT_POLICY_DELAY;

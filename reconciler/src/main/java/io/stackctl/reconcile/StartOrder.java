@@ -21,27 +21,28 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /*
- * Only the first start of a service waits: once one of its tasks was let run, the order has done its work, and neither a
- * restart nor an update nor a scale looks at it again. Nothing is remembered for that, as the tasks tell it.
- *
- * The gate never holds for good by itself: what is not there, is on its way out or is wanted no times is not waited for,
- * and neither is what waits for the waiting service in turn. A dependency that does not come up is another matter: its
- * own rollout ends with a reason, and then so does that of the service that waits for it.
+ * Only a service's first start waits. Once one of its tasks has been allowed to run, restarts, updates and scaling
+ * ignore the order. This needs no extra state, because the tasks show it. The wait cannot deadlock: it ignores
+ * dependencies that are missing, are being removed, have zero replicas, or themselves wait for the waiting service. If
+ * a dependency never comes up, its own rollout ends with a reason, and then so does the rollout of the waiting service.
  */
-/** Which services wait for others of their stack before their first start, and for what. */
+/**
+ * Implements {@code depends_on}: determines which other services of its stack a service waits for before its first
+ * start.
+ */
 final class StartOrder {
     private final Draft draft;
     private final SortedMap<ServiceId, Optional<Unmet>> answers = new TreeMap<>();
     private Optional<SortedMap<String, Service>> byName = Optional.empty();
 
-    /** Of the draft as it is now: answers are kept, so changes to what others wait for are seen by the next one made. */
+    /** Results are cached, so later changes to the draft's dependencies are seen only by a new instance. */
     StartOrder(Draft draft) {
         this.draft = draft;
     }
 
-    /** A service that is waited for. */
+    /** A dependency whose condition is not met. */
     record Unmet(Service service, String shortName, Condition condition) {
-        /** As compose files name the condition. */
+        /** The dependency and its condition, in compose file syntax. */
         String words() {
             return "depends_on " + shortName + ": "
                     + switch (condition) {
@@ -52,7 +53,7 @@ final class StartOrder {
         }
     }
 
-    /** What the service waits for; empty if nothing holds it. */
+    /** The dependency that the service waits for, or empty if there is none. */
     Optional<Unmet> holding(Service service) {
         if (draft.spec(service).dependencies().isEmpty()) {
             return Optional.empty();
@@ -66,8 +67,8 @@ final class StartOrder {
     }
 
     /**
-     * Whether waiting is no failure of the task: what its service waits for is still on its way, or has come up since the
-     * task was last looked at, so that its turn is this very tick.
+     * Whether the task's wait should not count as a failure: its dependency is still rolling out, or has come up since
+     * the last check, so the task starts in this tick.
      */
     boolean waitsWithHope(Service service, Task task) {
         if (task.desired() != Desired.READY
@@ -78,7 +79,7 @@ final class StartOrder {
         return unmet.isEmpty() ? held(task) : unmet.get().service().progress() instanceof Progress.Rolling;
     }
 
-    /** Whether a task that has its node was told what to wait for. */
+    /** Whether a scheduled task has a waiting reason. */
     static boolean held(Task task) {
         return task.node().isPresent() && task.waiting().isPresent();
     }
@@ -86,7 +87,8 @@ final class StartOrder {
     private Optional<Unmet> unmet(Service service) {
         for (var wanted : draft.spec(service).dependencies().orElseThrow().on().entrySet()) {
             if (service.preDeploy() && startsLater(service, wanted.getKey())) {
-                // The job stands in for the dependency: if that fails, the release does, and with it the wait.
+                // The job stands in for the dependency. If the dependency fails, so does the release, which ends the
+                // wait.
                 return Optional.of(new Unmet(service, wanted.getKey(), wanted.getValue()));
             }
             var other = find(service, wanted.getKey());
@@ -107,7 +109,7 @@ final class StartOrder {
                 .isPresent();
     }
 
-    /** Whether this service, not started yet, waits for that one, itself or through others. */
+    /** Whether {@code from} has not started and waits for {@code to}, directly or transitively. */
     private boolean leadsTo(Service from, Service to, Set<ServiceId> seen) {
         if (from.id().equals(to.id())) {
             return true;
@@ -124,7 +126,7 @@ final class StartOrder {
         return false;
     }
 
-    /** The other service of the stack, unless it is on its way out. */
+    /** Finds another service of the same stack, unless it is being removed. */
     private Optional<Service> find(Service service, String shortName) {
         var stack = service.stack().flatMap(id -> draft.state().stacks().get(id));
         return stack.map(Stack::name)
@@ -147,12 +149,12 @@ final class StartOrder {
 
     private boolean met(Service service, Condition condition) {
         if (draft.spec(service).schedule().isPresent()) {
-            return true; // It runs when its time has come.
+            return true; // A scheduled service runs on its own schedule.
         }
         var places =
                 draft.roster(service).places().stream().filter(Place::inUse).toList();
         if (places.isEmpty()) {
-            // Its tasks may only have found no room in this tick.
+            // Its tasks may be missing only because this tick is full.
             return !draft.full() && Verdict.expected(draft, service) == 0;
         }
         return switch (condition) {
@@ -166,8 +168,9 @@ final class StartOrder {
     }
 
     /**
-     * All of the slots have ended well once, as the service is now: that an older migration went well says nothing of the
-     * one that was deployed with the waiting service. Those of a job that have not had their turn are waited for as well.
+     * Whether every slot has completed successfully with the current spec. The success of an older migration says
+     * nothing about the migration deployed with the waiting service. Job slots that have not started yet are also
+     * waited for.
      */
     private boolean completed(Service service, List<Slot> slots) {
         var done = new TreeSet<Slot>();
@@ -179,22 +182,22 @@ final class StartOrder {
         return done.containsAll(slots) && slots.size() >= Verdict.expected(draft, service);
     }
 
-    /** Its process was there: a task without a health check is running then, one with a check need not be healthy. */
+    /** Whether the task's process has started. A task with a health check does not have to be healthy. */
     private static boolean ran(Task task) {
         return task.phase() == Phase.STARTING || task.status().runningSince().isPresent() || ended(task);
     }
 
-    /** It is in every load balancer that has heard of it; what ended well will never be again. */
+    /** Whether the task is in the load balancers, or has completed and so never will be again. */
     private static boolean serves(Task task) {
         return (task.alive() && task.serving() instanceof Serving.In) || ended(task);
     }
 
-    /** What is being taken away ended because it was stopped, and is forgotten in the next moment. */
+    /** Excludes a task that is being removed: it ended because it was stopped, and is about to be deleted. */
     private static boolean ended(Task task) {
         return task.phase() == Phase.COMPLETE && task.desired() != Desired.REMOVE;
     }
 
-    /** Whether any of its tasks was ever let run. */
+    /** Whether any task of the service was ever allowed to run. */
     private boolean started(Service service) {
         for (var task : draft.state().tasks().of(service.id())) {
             boolean let = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;

@@ -7,8 +7,8 @@ import io.stackctl.schedule.Place;
 import java.util.Optional;
 
 /**
- * Lets a prepared task run when its slot is free, its delay is over and what its service depends on is up, and lets the old
- * one go when it is replaced.
+ * Starts a prepared task once its slot is free, its delay has elapsed and its service's dependencies are up. Stops the
+ * old task when it is replaced.
  */
 final class Starter implements Stage {
     @Override
@@ -25,7 +25,7 @@ final class Starter implements Stage {
                 for (var task : place.tasks()) {
                     if (task.desired() == Desired.READY && task.staying() && task.alive()) {
                         if (draft.spec(service).dependencies().isPresent()) {
-                            // What it waits for, and whether with hope, changes with other services.
+                            // Whether it still waits, and whether the wait can succeed, depends on other services.
                             draft.keepAwake(service);
                         }
                         start(draft, order, service, place, task);
@@ -42,7 +42,7 @@ final class Starter implements Stage {
         } else if (leased.isPresent() && draft.lost(leased.get().node())) {
             hold(draft, service, task, Leases.words(leased.get()));
         } else if (leased.isPresent()) {
-            return; // Its end will be told.
+            return; // Its agent will report when it ends.
         } else if (task.after().isPresent() ? free(draft, place, task) : placedOrAlone(place, task)) {
             var unmet = order.holding(service);
             if (unmet.isPresent()) {
@@ -54,7 +54,10 @@ final class Starter implements Stage {
         }
     }
 
-    /** The task is placed and prepared meanwhile. As long as it has no node, the reason for that is the one to tell. */
+    /**
+     * Records why the task waits; it is still scheduled and prepared meanwhile. While it has no node, the scheduling
+     * reason takes precedence.
+     */
     private static void hold(Draft draft, Service service, Task task, String why) {
         if (task.node().isPresent() && !task.waiting().equals(Optional.of(why))) {
             draft.put(task.waitingFor(Optional.of(why)));
@@ -62,14 +65,14 @@ final class Starter implements Stage {
         draft.keepAwake(service);
     }
 
-    /** The time that it may take to come up begins now. */
+    /** Clears the waiting reason. The task's progress deadline starts now. */
     private static Task released(Draft draft, Task task) {
         return StartOrder.held(task) ? task.waitingFor(Optional.empty()).dueFrom(draft.now()) : task;
     }
 
     /**
-     * No older task fills the slot, or may still run. One on another node, which is lost, is not waited for; a task that has
-     * no node yet waits for it all the same, for it may be given that very node when it comes back.
+     * Whether no older task fills the slot or may still be running. An older task on a different, lost node is ignored.
+     * An unscheduled task still waits for it, because it could be assigned to that same node when the node returns.
      */
     private static boolean free(Draft draft, Place place, Task task) {
         for (var other : place.tasks()) {
@@ -84,7 +87,10 @@ final class Starter implements Stage {
         return true;
     }
 
-    /** A task beside an old one can still be told to wait for it, if it turns out that there is no room for both. */
+    /**
+     * A task next to an old task does not start before it is scheduled: if both do not fit, it must wait for the old
+     * task instead.
+     */
     private static boolean placedOrAlone(Place place, Task task) {
         return task.node().isPresent() || place.staying().size() == 1;
     }

@@ -9,16 +9,24 @@ import io.stackctl.spec.Subnet;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** The address ranges of networks: the user's own, or the next free piece of the cluster's pools. */
+/**
+ * Allocates the subnets of networks: the configured subnet, or the next free subnet from the cluster's address pools.
+ */
 final class Subnets {
     private static final int NODES_NAMED = 5;
 
-    /** Prefix of attachable networks: 2,048 tasks, and 32 other containers on each of 64 nodes. */
+    /**
+     * The prefix length of attachable networks: room for 2,048 tasks, plus 32 standalone containers on each of 64
+     * nodes.
+     */
     private static final int ATTACHABLE = 20;
 
     private Subnets() {}
 
-    /** Gives each network that has none a range, as far as there is one that overlaps no other and nothing that a node has. */
+    /**
+     * Allocates a subnet to each network that has none, if there is one that overlaps no other network and no host
+     * address or route.
+     */
     static void give(Draft draft) {
         for (var network : draft.state().networks()) {
             if (network.subnet().isPresent()
@@ -62,8 +70,8 @@ final class Subnets {
     }
 
     /**
-     * For a network on which every node has a part of the addresses for itself; empty where there is no piece of that size, or the operator has
-     * chosen larger ones for all.
+     * Returns a large subnet for an attachable network, in which every node gets its own range. Empty if no subnet of
+     * that size is free, or if the configured subnet size is already at least as large.
      */
     private static Optional<Subnet> large(ClusterState state) {
         var taken = AddressSpace.ofNetworks(state).withNodes(state, true);
@@ -78,7 +86,7 @@ final class Subnets {
                         .findFirst();
     }
 
-    /** Why that network has no range. */
+    /** The reason that the network has no subnet. */
     static String whyNone(ClusterState state, Network network) {
         return network.spec().pools().stream()
                 .findFirst()
@@ -98,7 +106,7 @@ final class Subnets {
                 .orElseGet(() -> "all address pools of the cluster are in use" + byNodes(state));
     }
 
-    /** Where there would be room but for what nodes have and reach themselves. */
+    /** Names the nodes whose own addresses and routes occupy the otherwise free subnets. */
     private static String byNodes(ClusterState state) {
         if (next(state.settings(), AddressSpace.ofNetworks(state)).isEmpty()) {
             return "";
@@ -115,8 +123,7 @@ final class Subnets {
                 .sorted()
                 .limit(NODES_NAMED)
                 .toList();
-        return ", by networks or by what these nodes reach themselves: " + String.join(", ", nodes)
-                + "; give the network a subnet of its own";
+        return " by networks or by the addresses and routes of these nodes: " + String.join(", ", nodes) + "; specify a subnet for the network";
     }
 
     private static boolean takesOne(Network network) {
@@ -126,7 +133,7 @@ final class Subnets {
         };
     }
 
-    /** The first piece after the one given last that is free; from the first pool on again at the end. */
+    /** Returns the first free subnet after the last one allocated, wrapping around to the first pool. */
     static Optional<Subnet> next(ClusterSettings settings, AddressSpace taken) {
         Optional<Subnet> before = Optional.empty();
         boolean passed = settings.lastSubnet().isEmpty();

@@ -16,28 +16,31 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The one place where tasks are made. A new task only prepares; the stage {@link Starter} lets it run. */
+/** Creates all tasks. A new task is only prepared; the {@link Starter} stage lets it run. */
 final class TaskFactory {
     private TaskFactory() {}
 
-    /** The first task of a slot, or of a slot under a new spec. {@code after}: what must have ended before it starts. */
+    /**
+     * Creates the first task of a slot, or its first task under a new spec. {@code after} is the task that must end
+     * before it starts.
+     */
     static Task fresh(Draft draft, Service service, Slot slot, Optional<TaskId> after) {
         return task(draft, service, service.version(), slot, after, draft.now(), Attempts.NONE);
     }
 
-    /** The first task of a slot while the new spec is for others. */
+    /** Creates the first task of a slot with the previous spec, because the new spec is limited to the canary slots. */
     static Task ofSpecBefore(Draft draft, Service service, Slot slot, Optional<TaskId> after) {
         var version = service.previous().orElseThrow();
         return task(draft, service, version, slot, after, draft.now(), Attempts.NONE);
     }
 
-    /** Another attempt at what the task before was for. */
+    /** Creates the next attempt after the given task. */
     static Task again(
             Draft draft, Service service, Task before, Optional<TaskId> after, Instant notBefore, Attempts attempts) {
         return task(draft, service, version(service, before), before.slot(), after, notBefore, attempts);
     }
 
-    /** While a rollout walks over the slots, or stands still, it alone moves a slot to another spec. */
+    /** While a rollout is in progress or paused, only the rollout may change a slot's spec. */
     private static SpecVersion version(Service service, Task before) {
         return switch (service.progress()) {
             case Progress.Rolling _, Progress.Paused _ -> before.version();
@@ -67,6 +70,6 @@ final class TaskFactory {
                 notBefore,
                 attempts,
                 List.of(),
-                notBefore.isAfter(draft.now()) ? Optional.of("waits out the restart delay") : Optional.empty());
+                notBefore.isAfter(draft.now()) ? Optional.of("waiting for the restart delay") : Optional.empty());
     }
 }

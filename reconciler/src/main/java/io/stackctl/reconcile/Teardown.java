@@ -39,7 +39,10 @@ public final class Teardown {
         this.waitsForAgents = waitsForAgents;
     }
 
-    /** The next step for those workloads: stops the tasks of what is being removed, and deletes what has stopped. */
+    /**
+     * Returns the next step for the given workloads: stops the tasks of whatever is being removed, and deletes what has
+     * stopped.
+     */
     public static List<Change> of(ClusterState state, SortedSet<Workload> workloads, Instant now) {
         if (workloads.isEmpty()) {
             return List.of();

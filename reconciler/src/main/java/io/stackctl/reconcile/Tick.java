@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one look at the state came to.
+ * The result of one reconciler pass.
  *
- * @param changes in the order in which they must be applied; empty when nothing is to be done
- * @param wakeAt when time alone will give something to do; empty when it will not
+ * @param changes the changes in the order in which they must be applied; empty if there is nothing to do
+ * @param wakeAt when the next tick is due even if the state does not change; empty if no timer is pending
  */
 public record Tick(List<Change> changes, Optional<Instant> wakeAt) {
     public Tick {

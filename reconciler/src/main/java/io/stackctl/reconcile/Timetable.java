@@ -4,11 +4,11 @@ import io.stackctl.spec.Schedule;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Knows cron expressions and time zones, for the reconciler does not. The same question always has the same answer. */
+/** Evaluates cron expressions and time zones on behalf of the reconciler. Implementations must be deterministic. */
 public interface Timetable {
     /** For leaders without scheduled services. */
     Timetable NONE = (_, _) -> Optional.empty();
 
-    /** The first time after that one; empty when there is none any more. */
+    /** Returns the first run time after the given time, or empty if there is none. */
     Optional<Instant> next(Schedule schedule, Instant after);
 }

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** The keys of one table that a draft wrote to. However often a row was written, it becomes one change. */
+/** The keys of one table that a draft has written. Any number of writes to a row becomes one change. */
 final class Touched<K extends Comparable<K>, V> {
     private final TreeSet<K> keys = new TreeSet<>();
     private final BiFunction<K, V, Change> put;
@@ -36,7 +36,7 @@ final class Touched<K extends Comparable<K>, V> {
         return keys.size();
     }
 
-    /** Adds what leads from the rows before to the rows after; a row that came and went, or came back, is no change. */
+    /** Adds a change for each row that differs. A row that was added and removed again, or restored, produces none. */
     void collect(Function<K, Optional<V>> before, Function<K, Optional<V>> after, List<Change> changes) {
         for (var key : keys) {
             var was = before.apply(key);

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Numbers by which nodes pass on to each other what comes to published ports. One for each tick. */
+/**
+ * Allocates the port numbers that nodes use to forward routing mesh traffic to each other. An instance lasts for one
+ * tick.
+ */
 final class TransitPorts {
     private static final int COUNT = TransitPort.LAST - TransitPort.FIRST + 1;
 
@@ -61,8 +64,8 @@ final class TransitPorts {
     }
 
     /**
-     * Goes on with the revision, which only grows: a number comes back long after the last node has forgotten the port that had it
-     * before. Notes what it gives.
+     * Reserves and returns a free number. The search starts from the revision, which only increases, so a number is
+     * reused only long after every node has dropped its previous port.
      */
     private Optional<Integer> free() {
         var known = taken.orElseGet(() -> taken(draft.state()));

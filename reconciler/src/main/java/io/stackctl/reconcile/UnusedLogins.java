@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Logins to registries that no image of a service comes from any more. The specs that are left say which do: those of the
- * service, of its tasks and of the kept revisions of its stack.
+ * Removes credentials for registries that a service no longer pulls from. The remaining specs determine this: those of
+ * the service, of its tasks, and of its stack's retained revisions.
  */
 final class UnusedLogins {
     private UnusedLogins() {}
@@ -20,7 +20,7 @@ final class UnusedLogins {
             return;
         }
         var used = new TreeMap<ServiceId, SortedSet<String>>();
-        // As the tick found them: a spec that it removes brings another sweep.
+        // Use the specs from the start of the tick: removing a spec triggers another sweep.
         draft.before().specs().forEach((key, spec) -> {
             if (draft.reconciles(key.service())) {
                 used.computeIfAbsent(key.service(), _ -> new TreeSet<>())

@@ -10,8 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Moves the slots of a service to its spec, a few at a time, watches the new tasks, and pauses or goes back when too
- * many fail. All it knows between two ticks is in the service's progress and on the tasks.
+ * Performs rolling updates: moves a service's slots to its spec a few at a time, monitors the new tasks, and pauses or
+ * rolls back when too many fail. All state between ticks is in the service's progress and on its tasks.
  */
 final class Updater implements Stage {
     @Override
@@ -21,7 +21,7 @@ final class Updater implements Stage {
                 continue;
             }
             if (draft.spec(service).schedule().isPresent()) {
-                // What ran or runs stays: the next run is the first of the new spec.
+                // Past and current runs are left alone. The next run uses the new spec.
                 Verdict.atOnce(draft, service).ifPresent(draft::put);
                 continue;
             }
@@ -79,7 +79,7 @@ final class Updater implements Stage {
                 * Math.max(1, Math.min(rolling.slots(), service.canary().orElse(Integer.MAX_VALUE)));
     }
 
-    /** A service's first tasks, when its stack cannot go back either, are given the time to come up. */
+    /** A service's first tasks are given time to come up, unless its stack can be rolled back. */
     private static boolean tooManyFailed(
             Draft draft, Service service, Progress.Rolling rolling, Rollout policy, Standings slots) {
         boolean first = rolling.direction() == Progress.Direction.FORWARD
@@ -89,7 +89,7 @@ final class Updater implements Stage {
         return !first && slots.failed() > tolerated(service, rolling, policy);
     }
 
-    /** Slots that serve nobody come first: replacing them costs nothing. */
+    /** Slots that are not serving come first, because replacing them causes no downtime. */
     private static void replace(Draft draft, Service service, Rollout.Order order, List<Place> outdated, int room) {
         var brokenFirst = new ArrayList<>(outdated);
         brokenFirst.sort(Comparator.comparing(Replacement::serves));
@@ -98,13 +98,16 @@ final class Updater implements Stage {
         }
     }
 
-    /** The replacement failed as often as its restart policy allows. Another one would start the count again, without a delay. */
+    /**
+     * Whether the replacement has exhausted its restart policy. Another replacement would reset the count and skip the
+     * delay.
+     */
     private static boolean givenUp(Draft draft, Service service, Place place) {
         var newest = place.newest();
         return newest.phase().failure() && !newest.wanted() && !Outdated.is(draft, service, newest);
     }
 
-    /** Slots that a rollout had to leave out, such as those on a node that was paused then. */
+    /** Updates the slots that a rollout had to skip, such as those on a node that was paused at the time. */
     private static void catchUp(Draft draft, Service service) {
         var outdated = new ArrayList<Place>();
         int inWork = 0;

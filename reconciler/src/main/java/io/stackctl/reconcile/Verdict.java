@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How a rollout ends. The texts are Docker's. */
+/** Determines how a rollout ends. The status messages match Docker's. */
 final class Verdict {
     private static final String ROLLED_BACK = "update rolled back";
 
     private Verdict() {}
 
-    /** What happens to the service after too many of its slots failed, and with it to its stack. */
+    /** Returns the changes to the service and its stack after too many of its slots failed. */
     static List<Change> failed(
             Draft draft, Service service, Progress.Rolling rolling, Rollout policy, Standings slots) {
         var culprit = slots.all().stream()
@@ -51,14 +51,17 @@ final class Verdict {
         return paused(draft, service, rolling, slots, "update paused" + cause);
     }
 
-    /** The reason of a failed update, for when the planner refuses its rollback. */
+    /** The status message of a failed update whose rollback the planner refuses. */
     static String cannotRollBack(String why, List<Refusal> reasons) {
         var refusal = "; cannot roll back: " + reasons.getFirst().sentence();
         var failure = why.startsWith(ROLLED_BACK) ? "update paused" + why.substring(ROLLED_BACK.length()) : why;
         return failure.endsWith(refusal) ? failure : failure + refusal;
     }
 
-    /** What works is left alone from now on: new tasks that were only about to take over from it go. */
+    /**
+     * Pauses the rollout. Working tasks are left alone, and new tasks that have not yet taken over from them are
+     * stopped.
+     */
     private static List<Change> paused(
             Draft draft, Service service, Progress.Rolling rolling, Standings slots, String why) {
         var changes = new ArrayList<Change>();
@@ -72,25 +75,28 @@ final class Verdict {
         return changes;
     }
 
-    /** The service on its way back to that version. */
+    /** Starts a rollback of the service to the given version. */
     private static Service back(Draft draft, Service service, SpecVersion version, int slots, String why) {
         var rollback =
                 new Progress.Rolling(Progress.Direction.BACK, draft.now(), draft.nextBirth(), slots, Optional.of(why));
         return service.back(version, rollback, draft.now());
     }
 
-    /** The end of a rollout that replaces nothing; empty when none is under way. */
+    /** Completes a rollout that replaces no tasks. Empty if no rollout is in progress. */
     static Optional<Change> atOnce(Draft draft, Service service) {
         return service.progress() instanceof Progress.Rolling rolling
                 ? Optional.of(new Change.PutService(service.with(end(draft, rolling))))
                 : Optional.empty();
     }
 
-    /** What becomes of a rollout that has no slot in work; empty while it still watches or waits for one. */
+    /**
+     * Returns the outcome of a rollout that has no slot in progress, or empty while it still monitors or waits for a
+     * slot.
+     */
     static Optional<Progress> whenDone(Draft draft, Service service, Progress.Rolling rolling, Standings slots) {
         boolean watches = slots.count(Standing.Stage.WATCHED) > 0;
         int hopeless = slots.count(Standing.Stage.HOPELESS);
-        // A job starts its last slots when others are done; they never come if those hang.
+        // A job starts its last slots only when others have completed, so they never appear if those are stuck.
         boolean more = hopeless == 0 && slots.all().size() < expected(draft, service);
         if (watches || more || onlyOnNodesBehind(draft, service)) {
             return Optional.empty();
@@ -101,13 +107,16 @@ final class Verdict {
         int outdated = slots.count(Standing.Stage.OUTDATED);
         if (outdated > 0) {
             int all = slots.all().size();
-            var why = (all - outdated) + " of " + all + " tasks have the new version, as asked for";
+            var why = (all - outdated) + " of " + all + " tasks have the new version, as requested";
             return Optional.of(new Progress.Paused(rolling.direction(), why, draft.now(), true));
         }
         return Optional.of(end(draft, rolling));
     }
 
-    /** Whether all nodes of a global service are behind: to leave them out would be to have done nothing. */
+    /**
+     * Whether all eligible nodes of a global service are out of sync. Skipping them would complete a rollout that did
+     * nothing.
+     */
     private static boolean onlyOnNodesBehind(Draft draft, Service service) {
         var spec = draft.spec(service);
         if (service.stopped() || !(spec.mode() instanceof Mode.Global || spec.mode() instanceof Mode.GlobalJob)) {
@@ -131,7 +140,7 @@ final class Verdict {
         };
     }
 
-    /** The slots that the service asks for, whatever nodes there are. */
+    /** The number of slots that the spec requires, regardless of the available nodes. */
     static int expected(Draft draft, Service service) {
         if (service.stopped() || draft.spec(service).schedule().isPresent()) {
             return 0;
@@ -148,8 +157,8 @@ final class Verdict {
                 .filter(standing -> standing.stage() == Standing.Stage.HOPELESS)
                 .findFirst()
                 .orElseThrow();
-        var count = hopeless == 1 ? "1 task does not come up" : hopeless + " tasks do not come up";
-        // The newest task may only wait for its turn; why, the one that failed can tell.
+        var count = hopeless == 1 ? "1 task failed to start" : hopeless + " tasks failed to start";
+        // The newest task may just be waiting to restart, so prefer the failed task's error.
         return count
                 + example.failure()
                         .flatMap(Verdict::reason)

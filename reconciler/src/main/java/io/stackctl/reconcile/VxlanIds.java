@@ -8,9 +8,9 @@ import io.stackctl.cluster.Vxlan;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Joins the bridges that a network has on several nodes, by giving it a number in their tunnels. */
+/** Allocates a VXLAN ID to each network, which connects its bridges across nodes. */
 final class VxlanIds {
-    /** Of an Ethernet frame; containers get no larger packets, whatever the machines between them take. */
+    /** The Ethernet MTU. Containers never get a larger MTU, even if the network between the hosts supports it. */
     private static final int USUAL_MTU = 1500;
 
     private VxlanIds() {}
@@ -32,7 +32,7 @@ final class VxlanIds {
         }
     }
 
-    /** Whether networks of that kind are joined. */
+    /** Whether networks with this driver span nodes. */
     static boolean reachesNodes(Network network) {
         return switch (network.spec().driver()) {
             case "", "overlay", "bridge" -> true;
@@ -41,8 +41,9 @@ final class VxlanIds {
     }
 
     /**
-     * Begins at a number of the cluster's own, for a machine may have nodes of several, and goes on with the revision, which only
-     * grows: a number comes back long after the last node has forgotten the network that had it before.
+     * The search starts at a cluster-specific offset, because a host may run nodes of several clusters. It also
+     * advances with the revision, which only increases, so an ID is reused only long after every node has dropped its
+     * previous network.
      */
     private static Optional<Integer> free(ClusterState state) {
         var taken = new TreeSet<Integer>();
@@ -67,7 +68,10 @@ final class VxlanIds {
         return new Vxlan(id, mtu(state, encrypted ? Vxlan.WIREGUARD_OVERHEAD : 0), encrypted);
     }
 
-    /** What fits on the smallest way between nodes, as they know it now; {@code more}: that packets grow by. */
+    /**
+     * The MTU that fits the smallest data path that nodes currently report. {@code more} is the additional overhead per
+     * packet.
+     */
     private static int mtu(ClusterState state, int more) {
         int smallest = USUAL_MTU;
         for (var node : state.nodes()) {

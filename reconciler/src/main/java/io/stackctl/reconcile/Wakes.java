@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What may give a service, or the cluster, something to do although no transaction touches it. */
+/**
+ * Collects the timers and external conditions that can create work for a service or the cluster without a transaction.
+ */
 final class Wakes {
     private final TreeMap<ServiceId, Instant> byService = new TreeMap<>();
     private final TreeSet<ServiceId> onSights = new TreeSet<>();
@@ -45,7 +47,7 @@ final class Wakes {
         return cluster;
     }
 
-    /** The earliest of all. */
+    /** The earliest timer. */
     Optional<Instant> first() {
         var first = cluster;
         for (var when : byService.values()) {

@@ -9,11 +9,11 @@ import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import java.util.Optional;
 
-/** The watch that a rollout keeps over the tasks it made. */
+/** Monitors the tasks that a rollout created. */
 final class Watch {
     private Watch() {}
 
-    /** How this rollout goes about it. */
+    /** The update or rollback configuration that applies to this rollout. */
     static Rollout policy(Draft draft, Service service, Progress.Rolling rolling) {
         return switch (rolling.direction()) {
             case FORWARD -> asInTheDeploy(draft, service, draft.spec(service).update());
@@ -21,10 +21,11 @@ final class Watch {
         };
     }
 
-    /** {@code deploy --on-failure} goes before what the service's own spec says, in what that deploy began. */
+    /** For rollouts that a deploy started, {@code deploy --on-failure} overrides the service's spec. */
     private static Rollout asInTheDeploy(Draft draft, Service service, Rollout update) {
         return Release.of(draft.state(), service)
-                // Most deploys ask for nothing, and a stack may have a thousand services to look through.
+                // Check the cheap conditions first: most deploys set no override, and a stack may have a thousand
+                // services to scan.
                 .filter(release -> (release.revision().onFailure().isPresent()
                                 || release.revision().waits())
                         && release.drives(service))
@@ -32,20 +33,23 @@ final class Watch {
                 .orElse(update);
     }
 
-    /** The release that a failure of this service rolls back; empty if the rollout is the service's own, or the stack never settled. */
+    /**
+     * The release that a failure of this service rolls back. Empty if the rollout is not part of a release, or the
+     * stack never settled.
+     */
     static Optional<Release> undoable(Draft draft, Service service) {
         return Release.of(draft.state(), service)
                 .filter(release -> release.fallback().isPresent() && release.drives(service));
     }
 
-    /** Whether the rollout made this task. */
+    /** Whether the rollout created this task. */
     static boolean made(Draft draft, Service service, Progress.Rolling rolling, Task task) {
         return task.born().compareTo(rolling.born()) >= 0 && !Outdated.is(draft, service, task);
     }
 
     /**
-     * Whether the task ended by itself before it served, or so soon after that the rollout is to blame. Success is an
-     * early end, too, unless the restart policy says that tasks may end well, or are to run now and then.
+     * Whether the task ended on its own before it served, or within the monitor period. A successful exit also counts,
+     * unless the restart policy lets tasks complete or runs them periodically.
      */
     static boolean endedEarly(Draft draft, Service service, Progress.Rolling rolling, Task task) {
         if (!made(draft, service, rolling, task) || !againstTheRollout(draft, task)) {

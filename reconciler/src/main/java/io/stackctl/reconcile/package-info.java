@@ -1,6 +1,6 @@
 /**
- * Decides. {@link io.stackctl.reconcile.Reconciler#tick} takes a state and what the leader observes, and gives the
- * changes that bring the cluster nearer to what is wanted. No threads, no clock, no memory, no IO.
+ * The reconciler. {@link io.stackctl.reconcile.Reconciler#tick} takes a state and the leader's observations, and
+ * returns the changes that move the cluster toward its desired state. It uses no threads, clock, hidden state or I/O.
  */
 @NullMarked
 package io.stackctl.reconcile;

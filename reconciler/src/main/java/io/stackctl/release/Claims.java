@@ -10,18 +10,23 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Who needs which spec, and with it that spec's name, published ports, networks, secrets and configs. */
+/**
+ * Determines which specs are still needed, and with them their names, published ports, networks, secrets and configs.
+ */
 public final class Claims {
     private Claims() {}
 
     /**
-     * A spec that is not running yet, or not any more, and that an unfinished release may still have to run.
+     * A spec that is not currently running, but that an unfinished release may still need to run.
      *
-     * @param revision the one that names the spec
+     * @param revision the revision that references the spec
      */
     public record Reservation(Stack stack, long revision, ServiceId service, ServiceSpec spec) {}
 
-    /** What revisions that wait for pre-deploy commands will run, and what undoing a release would restore. */
+    /**
+     * The specs that revisions waiting for pre-deploy commands will run, and the specs that undoing a release would
+     * restore.
+     */
     public static Stream<Reservation> reserved(ClusterState state) {
         return state.stacks()
                 .values()
@@ -47,8 +52,8 @@ public final class Claims {
     }
 
     /**
-     * The specs that a service needs now: its own, those of its tasks that have not ended, and the previous one while a canary is held. A pre-deploy
-     * job that has ended needs nothing.
+     * The specs that a service needs now: its current spec, the specs of its live tasks and, during a canary, its
+     * previous spec. A finished pre-deploy job needs none.
      */
     public static Stream<ServiceSpec> of(ClusterState state, Service service) {
         var keys = new TreeSet<SpecKey>();

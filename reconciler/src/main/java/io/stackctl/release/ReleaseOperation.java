@@ -34,7 +34,7 @@ public enum ReleaseOperation {
     /** The removal of that job before it has succeeded. */
     REMOVE_PRE_DEPLOY(CANCEL, APPLY, APPLY),
     RUN(APPLY, APPLY, APPLY),
-    /** Of a network, secret or config; {@link Claims} decides whether it is in use. */
+    /** The removal of a network, secret or config. {@link Claims} decides whether it is in use. */
     REMOVE_OBJECT(APPLY, APPLY, APPLY),
     DRAIN_OR_REBALANCE(APPLY, APPLY, APPLY),
     REMOVE_STACK(APPLY, APPLY, APPLY);

@@ -2,11 +2,11 @@ package io.stackctl.release;
 
 import io.stackctl.spec.ServiceSpec;
 
-/** Tells a change of the replica count from other changes. */
+/** Distinguishes a change of the replica count from other changes. */
 public final class Scaling {
     private Scaling() {}
 
-    /** Whether the specs are the same apart from their replica counts, and from what a registry reported about the image's platforms. */
+    /** Whether the specs are equal except for their replica counts and the image platforms that a registry reported. */
     public static boolean only(ServiceSpec before, ServiceSpec after) {
         var placement = after.placement().withImagePlatforms(before.placement().imagePlatforms());
         return before.mode().getClass().equals(after.mode().getClass())

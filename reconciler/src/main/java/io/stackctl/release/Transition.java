@@ -10,11 +10,11 @@ public enum Transition {
     CANCEL,
     /** The services that the release changed return to the last settled revision. */
     UNDO,
-    /** Every service returns to a kept revision, whatever was changed manually. */
+    /** Every service returns to a retained revision, overriding any manual changes. */
     RESTORE,
     /** The change becomes part of the release, as a new revision that inherits its failure action. */
     JOIN,
-    /** The replica count is applied, and stays however the release ends. */
+    /** The replica count is applied, and is kept regardless of how the release ends. */
     OVERLAY,
     /** The operation is applied, and the release continues. */
     APPLY,

@@ -7,14 +7,15 @@ import java.util.PriorityQueue;
 import java.util.function.Predicate;
 
 /*
- * The nodes as a tree: one level for each spread preference, a branch for each value of its label. Each task goes down
- * the branch that holds the fewest tasks of the service, then to the best seat. That fills the lowest branches up to
- * the level of the others, as Docker's division by counts does, and a branch that runs full simply drops out.
- *
- * Seats are asked whether they have room for the task only when they come to the top of a heap. Placing a group never frees
- * anything, so a seat that refuses once is out, and a task costs a few heap steps instead of a walk over all nodes.
+ * The nodes form a tree with one level per spread preference and one branch per label value. Each task descends into
+ * the branch with the fewest tasks of the service, then takes the best candidate node. This fills the emptiest branches
+ * up to the level of the others, as Docker's division by counts does, and a full branch drops out. A candidate's
+ * capacity is checked only when it reaches the top of a heap. Placing a group never frees resources, so a candidate
+ * that is rejected once is dropped, and each task costs a few heap operations instead of a scan of all nodes.
  */
-/** One part of the nodes, for the placing of one group. Ordered by the tasks of the service in it, then by label. */
+/**
+ * A branch of the spread tree, used to place one group. Ordered by its number of tasks of the service, then by label.
+ */
 final class Branch implements Comparable<Branch> {
     private final String label;
     private int tasks;
@@ -25,7 +26,7 @@ final class Branch implements Comparable<Branch> {
         this.label = label;
     }
 
-    /** The seats as the partition divides their nodes. Those that could never take the task are left out. */
+    /** Builds the tree for a partition of the nodes, omitting candidates that could never run the task. */
     static Branch over(Partition partition, List<Seat> seats, Demand demand) {
         return over(partition, seats, Filters.suits(demand));
     }
@@ -35,7 +36,7 @@ final class Branch implements Comparable<Branch> {
         var own = new ArrayList<Seat>(partition.nodes().size());
         for (int node : partition.nodes()) {
             var seat = seats.get(node);
-            // What a lost or drained node still holds is on its way elsewhere and must not keep its branch empty.
+            // Tasks on a lost or drained node are about to move, and must not keep new tasks out of its branch.
             branch.tasks += seat.serviceTasks() > 0 && seat.node().keepsTasks() ? seat.serviceTasks() : 0;
             if (suits.test(seat)) {
                 own.add(seat);
@@ -50,7 +51,7 @@ final class Branch implements Comparable<Branch> {
         return branch;
     }
 
-    /** Gives one task the best place that is left; empty when there is none. */
+    /** Places one task on the best remaining candidate. Empty if there is none. */
     Optional<Seat> take(Demand demand) {
         var seat = branches.isEmpty() ? takeSeat(demand) : takeBelow(demand);
         if (seat.isPresent()) {

@@ -8,26 +8,29 @@ import io.stackctl.cluster.Task;
 import java.util.List;
 
 /**
- * How many tasks of one spec the cluster could run if it ran nothing else and every node were up: what is beyond that
- * no waiting will help.
+ * How many tasks of one spec the cluster could run if it ran nothing else and every node were up. Tasks beyond that
+ * number would stay pending forever.
  *
- * @param possible up to the number that was asked for
- * @param reasons why no further task fits, node by node; empty when all fit
+ * @param possible the number of tasks that fit, up to the number requested
+ * @param reasons why no further task fits, per node; empty if all tasks fit
  */
 public record Capacity(int possible, List<NodeReason> reasons) {
-    /** Why one node takes no task, or no more. */
+    /** The reason that a node accepts no further task. */
     public record NodeReason(NodeId node, String reason) {}
 
     public Capacity {
         reasons = List.copyOf(reasons);
     }
 
-    /** Of {@code wanted} tasks that may go anywhere. A node that never had an engine counts as one that takes all. */
+    /**
+     * The capacity for {@code wanted} tasks that can run on any node. A node that has never reported an engine counts
+     * as unlimited.
+     */
     public static Capacity anywhere(ClusterState state, SpecKey spec, int wanted) {
         return beside(state, spec, wanted, List.of());
     }
 
-    /** The same on nodes that keep running those tasks. */
+    /** Like {@link #anywhere}, but the given tasks keep running and use resources. */
     public static Capacity beside(ClusterState state, SpecKey spec, int wanted, List<Task> running) {
         var loads = NodeLoads.ofEmptyNodes(state);
         running.forEach(loads::add);
@@ -44,7 +47,7 @@ public record Capacity(int possible, List<NodeReason> reasons) {
         return new Capacity(possible, possible == wanted ? List.of() : reasons(demand, seats));
     }
 
-    /** Of one task on each of the nodes. */
+    /** The capacity for one task on each of the given nodes. */
     public static Capacity onEach(ClusterState state, SpecKey spec, List<NodeId> nodes) {
         var loads = NodeLoads.ofEmptyNodes(state);
         var demand = loads.demand(spec);

@@ -11,9 +11,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Whether a node meets a placement constraint. Source of the rules: Docker's constraint matcher; so an unknown key is
- * met by no node, a missing label is the empty string, and a malformed {@code node.ip} is met by no node, whatever the
- * operator.
+ * Evaluates placement constraints. The rules follow Docker's constraint matcher: an unknown key or a malformed {@code
+ * node.ip} matches no node, regardless of the operator, and a missing label is the empty string.
  */
 public final class Constraints {
     private static final String NODE_LABEL = "node.labels.";
@@ -39,7 +38,7 @@ public final class Constraints {
         return all(placement.constraints()).and(node -> Filters.runsOn(placement, node));
     }
 
-    /** The same as {@link #match}, with the keys looked up once: for many nodes. */
+    /** Like {@link #match}, but resolves the keys once, for use on many nodes. */
     public static Predicate<Node> all(List<Constraint> constraints) {
         return constraints.stream().map(Constraints::matcher).reduce(_ -> true, Predicate::and);
     }
@@ -55,7 +54,7 @@ public final class Constraints {
                 .orElse(_ -> false);
     }
 
-    /** What the node has under that key, empty text for nothing; empty when there is no such key. */
+    /** The node's value for the key, which is an empty string if unset. Empty if the key is unknown. */
     static Optional<String> value(String key, Node node) {
         return reader(key).map(reader -> reader.apply(node));
     }
@@ -106,7 +105,7 @@ public final class Constraints {
                 .orElse(_ -> false);
     }
 
-    /** The address without a port: {@code 10.0.0.1:2377}, {@code [fe80::1]:2377} or the address alone. */
+    /** Strips the port, if any, from an address such as {@code 10.0.0.1:2377} or {@code [fe80::1]:2377}. */
     private static String host(String address) {
         if (address.startsWith("[")) {
             int end = address.indexOf(']');

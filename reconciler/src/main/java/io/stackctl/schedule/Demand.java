@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a task of one spec asks of its node.
+ * What a task of one spec requires from its node.
  *
- * @param hostPorts ports of the node that it needs for itself, sorted
- * @param plugins of the engine that it needs, as {@code type/name}, without those that every engine has
- * @param encrypted its networks whose packets nobody between the nodes may read
+ * @param hostPorts the host ports that it needs exclusively, sorted
+ * @param plugins the engine plugins that it needs, as {@code type/name}, excluding built-in plugins
+ * @param encrypted its encrypted networks
  */
 public record Demand(
         Resources.Reservation reservation,
@@ -28,7 +28,7 @@ public record Demand(
         List<HostPort> hostPorts,
         List<String> plugins,
         List<NetworkId> encrypted) {
-    /** The driver of our own data plane, which no engine has to bring. */
+    /** stackctl implements this driver itself, so the engine does not need it. */
     private static final String OVERLAY = "overlay";
 
     public Demand {
@@ -42,12 +42,12 @@ public record Demand(
         this(reservation, placement, hostPorts, plugins, List.of());
     }
 
-    /** The demand of the spec's tasks, with the drivers of its networks as the cluster knows them. */
+    /** The requirements of the spec's tasks, using the network drivers in the cluster state. */
     public static Demand of(ServiceSpec spec, ClusterState state) {
         return of(spec, state.networks().values().map(Network::spec).toList(), encrypted(state));
     }
 
-    /** Those that are encrypted, or will be as soon as they reach over several nodes. */
+    /** The networks that are encrypted, or will be once they span nodes. */
     static List<Network> encrypted(ClusterState state) {
         return state.networks()
                 .values()
@@ -58,12 +58,12 @@ public record Demand(
                 .toList();
     }
 
-    /** The demand of the spec's tasks, if these are the networks. */
+    /** The requirements of the spec's tasks, given these networks. */
     public static Demand of(ServiceSpec spec, List<NetworkSpec> networks) {
         return of(spec, networks, List.of());
     }
 
-    /** {@code encrypted}: those of the cluster. */
+    /** {@code encrypted} lists the cluster's encrypted networks. */
     static Demand of(ServiceSpec spec, List<NetworkSpec> networks, List<Network> encrypted) {
         return new Demand(
                 spec.resources().reservation(),

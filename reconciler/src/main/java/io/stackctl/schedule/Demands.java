@@ -7,7 +7,7 @@ import io.stackctl.spec.NetworkSpec;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The demands of a state's specs, each worked out once. */
+/** Caches the requirements of each spec in a state. */
 final class Demands {
     private final ClusterState state;
     private final List<NetworkSpec> networks;

@@ -4,9 +4,11 @@ import io.stackctl.cluster.NetworkId;
 import java.util.List;
 import java.util.TreeMap;
 
-/** How many tasks each node has on each encrypted network. Changes while tasks are placed; belongs to one {@link NodeLoads}. */
+/**
+ * Counts each node's tasks on each encrypted network. Updated as tasks are placed, and owned by one {@link NodeLoads}.
+ */
 final class EncryptedNetworks {
-    /** By network, then by the node's place in the order of ids. */
+    /** Keyed by network, then by the node's index in ID order. */
     private final TreeMap<NetworkId, TreeMap<Integer, Integer>> tasks = new TreeMap<>();
 
     void add(List<NetworkId> networks, int node, int count) {
@@ -16,7 +18,7 @@ final class EncryptedNetworks {
         }
     }
 
-    /** Whether another node has tasks on one of them. */
+    /** Whether another node has tasks on any of the networks. */
     boolean isElsewhere(List<NetworkId> networks, int node) {
         return networks.stream()
                 .flatMap(network -> tasks.getOrDefault(network, new TreeMap<>()).keySet().stream())

@@ -3,8 +3,8 @@ package io.stackctl.schedule;
 import java.util.ArrayList;
 
 /**
- * One reason for which a node may be unable to take a task, in the order in which they are asked: the first that
- * refuses a node is the one that is told. Without memory: all that a filter knows is in its arguments.
+ * The reasons that a node may be unable to run a task. Filters are checked in declaration order, and the first that
+ * rejects a node is reported. Filters are stateless.
  */
 enum Filter {
     READY("1 node not available for new tasks", "%d nodes not available for new tasks") {
@@ -19,17 +19,17 @@ enum Filter {
             return switch (node.status().state()) {
                 case READY ->
                     switch (node.availability()) {
-                        case ACTIVE -> "behind: its names and ports do not follow the cluster";
-                        case PAUSE -> "paused for new tasks";
+                        case ACTIVE -> "out of sync: DNS and load balancer updates are not being applied";
+                        case PAUSE -> "paused and not accepting new tasks";
                         case DRAIN -> "drained";
                     };
                 case DOWN -> "down";
-                case UNKNOWN -> "not heard of yet";
+                case UNKNOWN -> "status unknown: no contact with the node yet";
                 case DISCONNECTED -> "disconnected";
             };
         }
     },
-    ENGINE("container engine does not answer on 1 node", "container engine does not answer on %d nodes") {
+    ENGINE("Docker Engine not responding on 1 node", "Docker Engine not responding on %d nodes") {
         @Override
         boolean passes(Demand demand, Seat seat) {
             return seat.node().description().engine().isPresent();
@@ -37,7 +37,7 @@ enum Filter {
 
         @Override
         String reason(Demand demand, Seat seat) {
-            return "its container engine does not answer";
+            return "Docker Engine is not responding";
         }
     },
     RESOURCES("insufficient resources on 1 node", "insufficient resources on %d nodes") {
@@ -59,8 +59,7 @@ enum Filter {
 
         @Override
         String reason(Demand demand, Seat seat) {
-            return "its engine lacks the plugin "
-                    + Filters.missingPlugin(demand, seat.node()).orElse("");
+            return "missing engine plugin " + Filters.missingPlugin(demand, seat.node()).orElse("");
         }
     },
     CONSTRAINTS("scheduling constraints not satisfied on 1 node", "scheduling constraints not satisfied on %d nodes") {
@@ -76,11 +75,11 @@ enum Filter {
                 if (!Constraints.matches(constraint, seat.node())) {
                     failed.add(constraint
                             + Constraints.value(constraint.key(), seat.node())
-                                    .map(value -> value.isEmpty() ? " (it has none)" : " (it has " + value + ")")
+                                    .map(value -> value.isEmpty() ? " (not set on the node)" : " (the node has " + value + ")")
                                     .orElse(" (no such key)"));
                 }
             }
-            return "does not meet " + String.join(", ", failed);
+            return "does not satisfy " + String.join(", ", failed);
         }
     },
     PLATFORM("unsupported platform on 1 node", "unsupported platform on %d nodes") {
@@ -97,8 +96,8 @@ enum Filter {
         }
     },
     ENCRYPTION(
-            "encrypted network of other nodes, but no WireGuard on 1 node",
-            "encrypted network of other nodes, but no WireGuard on %d nodes") {
+            "missing WireGuard for an encrypted network on 1 node",
+            "missing WireGuard for an encrypted network on %d nodes") {
         @Override
         boolean passes(Demand demand, Seat seat) {
             return demand.encrypted().isEmpty() || seat.load().reachesAll(demand);
@@ -106,7 +105,7 @@ enum Filter {
 
         @Override
         String reason(Demand demand, Seat seat) {
-            return "has no WireGuard for an encrypted network that other nodes have";
+            return "missing WireGuard, which is needed to reach other nodes on an encrypted network";
         }
     },
     HOST_PORTS("host-mode port already in use on 1 node", "host-mode port already in use on %d nodes") {
@@ -133,8 +132,7 @@ enum Filter {
 
         @Override
         String reason(Demand demand, Seat seat) {
-            return "has its " + demand.placement().maxReplicasPerNode()
-                    + " of the service's tasks (max replicas per node)";
+            return "already at the service's limit of " + demand.placement().maxReplicasPerNode() + " (max replicas per node)";
         }
     };
 
@@ -148,10 +146,13 @@ enum Filter {
 
     abstract boolean passes(Demand demand, Seat seat);
 
-    /** What it is about this node; asked only when the node does not pass. */
+    /** Explains why this node was rejected. Called only for a node that does not pass. */
     abstract String reason(Demand demand, Seat seat);
 
-    /** How Docker puts it for so many nodes, such as {@code 2 nodes not available for new tasks}. */
+    /**
+     * The summary for a number of rejected nodes in Docker's style, such as {@code 2 nodes not available for new
+     * tasks}.
+     */
     String explain(int nodes) {
         return nodes == 1 ? one : many.replace("%d", Integer.toString(nodes));
     }

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The pipeline of filters, and what single filters compare. */
+/** The filter pipeline, and the comparisons that individual filters use. */
 final class Filters {
     private static final List<Filter> ALL = List.of(Filter.values());
     private static final List<Filter> OF_LOAD =
@@ -17,7 +17,7 @@ final class Filters {
 
     private Filters() {}
 
-    /** The first filter that refuses the node. */
+    /** The first filter that rejects the node. */
     static Optional<Filter> refusing(Demand demand, Seat seat) {
         for (var filter : ALL) {
             if (!filter.passes(demand, seat)) {
@@ -31,7 +31,10 @@ final class Filters {
         return refusing(demand, seat).isEmpty();
     }
 
-    /** Whether what runs on the node leaves room; the part of the filters that changes while tasks are placed. */
+    /**
+     * Whether the node's current load leaves room for the task. Only these filters change their result as tasks are
+     * placed.
+     */
     static boolean hasRoom(Demand demand, Seat seat) {
         for (var filter : OF_LOAD) {
             if (!filter.passes(demand, seat)) {
@@ -41,7 +44,7 @@ final class Filters {
         return true;
     }
 
-    /** Whether the node would take such a task if it were empty: the other filters, made ready for many nodes. */
+    /** Whether an empty node could run the task. Prepares the load-independent filters once, for use on many nodes. */
     static Predicate<Seat> suits(Demand demand) {
         var constraints = Constraints.all(demand.placement().constraints());
         return seat -> Filter.READY.passes(demand, seat)
@@ -56,7 +59,7 @@ final class Filters {
         return runs(placement.platforms(), offered) && runs(placement.imagePlatforms(), offered);
     }
 
-    /** Whether one of the platforms is the node's, if there are any; an empty field stands for any. */
+    /** Whether the list is empty or includes the node's platform. An empty field matches anything. */
     static boolean runs(List<Platform> wanted, Platform offered) {
         return wanted.isEmpty() || wanted.stream().anyMatch(platform -> runs(platform, offered));
     }
@@ -67,7 +70,7 @@ final class Filters {
                         || runs(common(wanted.architecture()), common(offered.architecture())));
     }
 
-    /** The larger processors run what the smaller ones of their family do, and engines take such images there. */
+    /** A 64-bit CPU also runs the 32-bit code of its family, and Docker Engine accepts such images. */
     private static boolean runs(String wanted, String offered) {
         return wanted.equals(offered)
                 || (wanted.equals("386") && offered.equals("amd64"))
@@ -84,7 +87,7 @@ final class Filters {
         };
     }
 
-    /** A plugin that the engine should have and has not. An engine that lists no log plugin is not asked for one. */
+    /** Returns a required plugin that the engine lacks. Log plugins are not checked if the engine lists none. */
     static Optional<String> missingPlugin(Demand demand, Node node) {
         var engine = node.description().engine();
         if (demand.plugins().isEmpty() || engine.isEmpty()) {
@@ -98,19 +101,17 @@ final class Filters {
                 .findFirst();
     }
 
-    /** What the node is short of, such as {@code insufficient memory (2 GiB wanted, 512 MiB left)}. */
+    /** Describes the missing resource, such as {@code insufficient memory (2.0 GiB requested, 512 MiB available)}. */
     static String shortage(Resources.Reservation wanted, NodeLoad load) {
         if (wanted.nanoCpus() > Math.max(0, load.nanoCpus())) {
-            return "insufficient CPU (" + cpus(wanted.nanoCpus()) + " wanted, " + cpus(load.nanoCpus()) + " left)";
+            return "insufficient CPU (" + cpus(wanted.nanoCpus()) + " requested, " + cpus(load.nanoCpus()) + " available)";
         }
         if (wanted.memoryBytes() > Math.max(0, load.memoryBytes())) {
-            return "insufficient memory (" + bytes(wanted.memoryBytes()) + " wanted, " + bytes(load.memoryBytes())
-                    + " left)";
+            return "insufficient memory (" + bytes(wanted.memoryBytes()) + " requested, " + bytes(load.memoryBytes()) + " available)";
         }
         return wanted.generic().entrySet().stream()
                 .filter(entry -> entry.getValue() > load.generic(entry.getKey()))
-                .map(entry -> "insufficient " + entry.getKey() + " (" + entry.getValue() + " wanted, "
-                        + Math.max(0, load.generic(entry.getKey())) + " left)")
+                .map(entry -> "insufficient " + entry.getKey() + " (" + entry.getValue() + " requested, " + Math.max(0, load.generic(entry.getKey())) + " available)")
                 .findFirst()
                 .orElse("insufficient resources");
     }

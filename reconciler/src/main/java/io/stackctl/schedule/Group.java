@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tasks of one service and spec version that want a node.
+ * The unscheduled tasks of one service and spec version.
  *
- * @param tasks in the order in which they are served
+ * @param tasks the tasks in scheduling order
  */
 public record Group(SpecKey key, Demand demand, List<Wanted> tasks) {
-    /** One task. {@code bound}: the only node that it may go to, for services that run on each node. */
+    /** A task to schedule. {@code bound} is the only node that it can run on, for global services. */
     public record Wanted(TaskKey task, Optional<NodeId> bound) {
         public static Wanted of(Task task) {
             return new Wanted(
@@ -30,7 +30,7 @@ public record Group(SpecKey key, Demand demand, List<Wanted> tasks) {
         tasks = List.copyOf(tasks);
     }
 
-    /** Tasks that all have this spec. */
+    /** Creates a group from tasks that all have the given spec. */
     public static Group of(SpecKey key, Demand demand, List<Task> tasks) {
         return new Group(key, demand, tasks.stream().map(Wanted::of).toList());
     }

@@ -5,16 +5,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A port of a node that a container listens on itself.
+ * A host-mode port that a container binds on its node.
  *
- * @param address the only address it listens on; empty means all of the node's
+ * @param address the address that it binds to; empty for all addresses
  */
 public record HostPort(PortSpec.Protocol protocol, int port, String address) implements Comparable<HostPort> {
     private static final Comparator<HostPort> ORDER = Comparator.comparing(HostPort::protocol)
             .thenComparingInt(HostPort::port)
             .thenComparing(HostPort::address);
 
-    /** The host-mode ports with a fixed number; those without one are the engine's to choose and never clash. */
+    /** The host-mode ports with a fixed number. The engine assigns the others, so they never conflict. */
     static List<HostPort> of(List<PortSpec> ports) {
         return ports.stream()
                 .filter(port -> port.mode() == PortSpec.PublishMode.HOST)

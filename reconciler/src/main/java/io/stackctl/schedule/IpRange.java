@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One IP address, or those that share a prefix; version 4 or 6, in any of the forms that people write. */
+/** An IPv4 or IPv6 address or CIDR range, in any common notation. */
 record IpRange(BigInteger bits, int width, int prefix) {
-    /** Reads an address, or an address with {@code /prefix}; anything else is empty. */
+    /** Parses an address with an optional {@code /prefix}. Returns empty if the text is invalid. */
     static Optional<IpRange> parse(String text) {
         int slash = text.indexOf('/');
         var single = address(slash < 0 ? text : text.substring(0, slash));
@@ -61,7 +61,7 @@ record IpRange(BigInteger bits, int width, int prefix) {
         return new IpRange(bits, 128, 128);
     }
 
-    /** Groups of 16 bits between colons; the last may be a dotted address of version 4. */
+    /** Parses colon-separated 16-bit groups. The last part may be a dotted IPv4 address. */
     private static Optional<List<Integer>> groups(String text) {
         var groups = new ArrayList<Integer>();
         if (text.isEmpty()) {

@@ -5,10 +5,10 @@ import io.stackctl.spec.Resources;
 import java.util.TreeMap;
 
 /**
- * What one node has left. Changes while tasks are placed; belongs to one {@link NodeLoads} and so to one tick.
+ * The remaining resources of one node. Updated as tasks are placed, and owned by one {@link NodeLoads}, so it lasts for
+ * one tick.
  *
- * <p>Reservations and ports are held by every task that has not ended; only tasks that managers still want count as
- * load.
+ * <p>Every task that has not ended holds its reservations and ports, but only wanted tasks count as load.
  */
 public final class NodeLoad {
     private final Node node;
@@ -20,7 +20,7 @@ public final class NodeLoad {
     private long memoryBytes;
     private int tasks;
 
-    /** {@code encrypted}: of all nodes. */
+    /** {@code encrypted} is shared by all nodes. */
     NodeLoad(Node node, int index, EncryptedNetworks encrypted) {
         this.node = node;
         this.index = index;
@@ -34,12 +34,12 @@ public final class NodeLoad {
         return node;
     }
 
-    /** Its place in the order of node ids. */
+    /** The node's index in ID order. */
     int index() {
         return index;
     }
 
-    /** Not reserved; negative when the node lost resources after tasks were placed. */
+    /** The unreserved CPU capacity. Negative if the node lost resources after tasks were placed. */
     public long nanoCpus() {
         return nanoCpus;
     }
@@ -52,7 +52,7 @@ public final class NodeLoad {
         return generic.getOrDefault(kind, 0L);
     }
 
-    /** Tasks of all services that managers want here. */
+    /** The number of wanted tasks on this node, across all services. */
     public int tasks() {
         return tasks;
     }
@@ -64,7 +64,7 @@ public final class NodeLoad {
                         .allMatch(entry -> entry.getValue() <= Math.max(0, generic(entry.getKey())));
     }
 
-    /** Two listeners clash on one port unless each has an address of its own. */
+    /** Two listeners on one port conflict unless they bind to different specific addresses. */
     boolean hasFree(HostPort wanted) {
         var sameNumber = ports.subMap(
                 new HostPort(wanted.protocol(), wanted.port(), ""),
@@ -76,7 +76,10 @@ public final class NodeLoad {
                 .noneMatch(held -> held.onEveryAddress() || held.address().equals(wanted.address()));
     }
 
-    /** Whether the task can speak to all others on its encrypted networks: they are here, or the node encrypts. */
+    /**
+     * Whether the task could reach all other tasks on its encrypted networks: either they are all on this node, or the
+     * node supports encryption.
+     */
     boolean reachesAll(Demand demand) {
         return node.encrypts() || !encrypted.isElsewhere(demand.encrypted(), index);
     }
@@ -90,7 +93,7 @@ public final class NodeLoad {
         }
     }
 
-    /** The counterpart of {@link #take}. A port that two tasks hold stays held by the other. */
+    /** Reverses {@link #take}. A port that two tasks hold remains held by the other task. */
     void giveBack(Demand demand, boolean wanted) {
         change(demand, -1);
         demand.hostPorts().forEach(port -> ports.computeIfPresent(port, (_, count) -> count == 1 ? null : count - 1));
@@ -100,7 +103,7 @@ public final class NodeLoad {
         }
     }
 
-    /** What a lost or drained node still holds is on its way elsewhere. */
+    /** Tasks on a lost or drained node are about to move, so they do not count. */
     private void count(Demand demand, int sign) {
         if (node.keepsTasks()) {
             encrypted.add(demand.encrypted(), index, sign);

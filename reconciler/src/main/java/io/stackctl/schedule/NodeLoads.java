@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The loads of all nodes. Built once per tick from the state, and kept up to date while tasks are placed; never kept
- * for another tick.
+ * The loads of all nodes. Built from the state once per tick, updated as tasks are placed, and never reused in another
+ * tick.
  */
 public final class NodeLoads {
     private final List<NodeLoad> nodes = new ArrayList<>();
@@ -33,7 +33,7 @@ public final class NodeLoads {
         }
     }
 
-    /** What every node carries now. {@code now} decides which failures are recent. Walks all tasks once. */
+    /** Computes the current loads in one pass over all tasks. {@code now} determines which failures are recent. */
     public static NodeLoads of(ClusterState state, Instant now) {
         var loads = new NodeLoads(new Demands(state), state.nodes());
         state.tasks().byService().forEach((service, tasks) -> {
@@ -47,7 +47,7 @@ public final class NodeLoads {
         return loads;
     }
 
-    /** The nodes as they would be up and without a single task. */
+    /** The loads that the nodes would have if they were all up and ran no tasks. */
     static NodeLoads ofEmptyNodes(ClusterState state) {
         var up = state.nodes().values().map(NodeLoads::up).toList();
         return new NodeLoads(new Demands(state), up);
@@ -58,7 +58,7 @@ public final class NodeLoads {
         return node.with(status, node.updatedAt()).with(Node.Availability.ACTIVE, node.updatedAt());
     }
 
-    /** The nodes in the order of their ids. */
+    /** The nodes in ID order. */
     public List<NodeLoad> nodes() {
         return List.copyOf(nodes);
     }
@@ -67,17 +67,17 @@ public final class NodeLoads {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** Tasks of the service that managers want on that node. */
+    /** The number of the service's wanted tasks on the node. */
     public int tasks(ServiceId service, NodeId node) {
         return node(node).map(load -> service(service).tasks(load.index())).orElse(0);
     }
 
-    /** What tasks of that spec ask of a node. */
+    /** What tasks of the spec require from a node. */
     public Demand demand(SpecKey spec) {
         return demands.of(spec);
     }
 
-    /** Counts a task where it is placed; without effect while it has no node. */
+    /** Adds a task to its node's load. Has no effect if the task has no node. */
     public void add(Task task) {
         task.node().map(byId::get).ifPresent(load -> {
             load.take(demands.of(task.spec()), task.wanted());
@@ -87,7 +87,7 @@ public final class NodeLoads {
         });
     }
 
-    /** Takes a task off again that {@link #of} or {@link #add} counted, as it was then. */
+    /** Removes a task that {@link #of} or {@link #add} counted. Pass the task as it was when it was counted. */
     public void remove(Task task) {
         task.node().map(byId::get).ifPresent(load -> {
             load.giveBack(demands.of(task.spec()), task.wanted());
@@ -108,7 +108,7 @@ public final class NodeLoads {
         return services.computeIfAbsent(service, _ -> new ServiceLoad());
     }
 
-    /** That node as the tasks of that spec see it. */
+    /** The node as a candidate for tasks of the spec. */
     Optional<Seat> seat(NodeId node, SpecKey spec) {
         return node(node).map(load -> seat(load, service(spec.service()), spec));
     }
@@ -118,7 +118,7 @@ public final class NodeLoads {
         return new Seat(node, service, service.failures(spec.version(), node.index()), secluded);
     }
 
-    /** Every node as the tasks of that spec see it, in the order of ids. */
+    /** All nodes as candidates for tasks of the spec, in ID order. */
     List<Seat> seats(SpecKey spec) {
         var service = service(spec.service());
         var seats = new ArrayList<Seat>(nodes.size());
@@ -128,7 +128,7 @@ public final class NodeLoads {
         return seats;
     }
 
-    /** The nodes divided by those labels. */
+    /** The nodes partitioned by the given labels. */
     Partition partition(List<String> preferences) {
         return partitions.computeIfAbsent(String.join("\n", preferences), _ -> Partition.of(nodes, preferences));
     }

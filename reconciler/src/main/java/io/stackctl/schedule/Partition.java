@@ -7,12 +7,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The nodes divided by the values of labels, one level for each spread preference: the same for all groups that spread
- * over the same labels.
+ * The nodes partitioned by label values, with one level per spread preference. Shared by all groups that spread over
+ * the same labels.
  *
- * @param label the value that the nodes have in common on the level above
- * @param parts in the order of their labels; none on the last level
- * @param nodes of the last level, by their place in the order of ids
+ * @param label the value that these nodes share for the parent level's label
+ * @param parts the subpartitions in label order; empty on the last level
+ * @param nodes on the last level, the nodes' indexes in ID order
  */
 record Partition(String label, List<Partition> parts, List<Integer> nodes) {
     Partition {
@@ -20,7 +20,7 @@ record Partition(String label, List<Partition> parts, List<Integer> nodes) {
         nodes = List.copyOf(nodes);
     }
 
-    /** As with Docker, only labels can be spread over; what else is asked for is passed over. */
+    /** As in Docker, tasks can be spread only over labels. Other descriptors are ignored. */
     static Partition of(List<NodeLoad> nodes, List<String> preferences) {
         var readers = preferences.stream()
                 .flatMap(descriptor -> Constraints.label(descriptor).stream())

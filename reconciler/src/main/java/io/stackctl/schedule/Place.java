@@ -9,9 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** One slot of a service with all its tasks, the dead among them, oldest first. Never empty. */
+/** One slot of a service with all of its tasks, including ended tasks, oldest first. Never empty. */
 public record Place(Slot slot, List<Task> tasks) {
-    /** The tasks of one service by slot, in the order of the slots. */
+    /** Groups the tasks of one service by slot, in slot order. */
     public static List<Place> all(Iterable<Task> tasks) {
         var sorted = new ArrayList<Task>();
         tasks.forEach(sorted::add);
@@ -33,9 +33,9 @@ public record Place(Slot slot, List<Task> tasks) {
         return tasks.getLast();
     }
 
-    /** The tasks that fill the slot, oldest first: one, or two during a replacement, or none. */
+    /** The tasks that fill the slot, oldest first: usually one, two during a replacement, or none. */
     public List<Task> staying() {
-        // Most slots hold one task, and most of those stay.
+        // Fast path: most slots hold a single task.
         if (tasks.size() == 1) {
             return tasks.getFirst().staying() ? tasks : List.of();
         }
@@ -52,8 +52,8 @@ public record Place(Slot slot, List<Task> tasks) {
     }
 
     /**
-     * The task that ended by itself, or had to leave its node, and left the slot empty, because its policy allows no further attempt. The slot
-     * still counts as filled: only a new spec brings it a new task.
+     * The task that left the slot empty because it ended or had to leave its node, and its restart policy allows no
+     * further attempt. The slot still counts as filled, and only a new spec gives it a new task.
      */
     public Optional<Task> givenUp() {
         if (hasStaying()) {
@@ -79,7 +79,7 @@ public record Place(Slot slot, List<Task> tasks) {
         };
     }
 
-    /** It belongs to the service; the others only hold tasks on their way out. */
+    /** Whether the slot counts toward the service. Other slots only hold tasks that are being removed. */
     public boolean inUse() {
         return hasStaying() || givenUp().isPresent();
     }

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * What became of the tasks that wanted a node; each is in exactly one of the two maps.
+ * The result of scheduling. Each task is in exactly one of the two maps.
  *
- * @param nodes where the placed tasks go
- * @param reasons why the others have to wait, in Docker's words
+ * @param nodes the node of each placed task
+ * @param reasons why each remaining task is pending, in Docker's wording
  */
 public record Placements(SortedMap<TaskKey, NodeId> nodes, SortedMap<TaskKey, String> reasons) {
     public Placements {

@@ -18,15 +18,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the tasks that would get a better place if they were started now, such as after nodes came back: a node with fewer tasks of the
- * service, or as many and fewer of all.
+ * Finds tasks that would be placed better if they were started now, for example after nodes have recovered. A better
+ * node has fewer tasks of the service, or the same number and fewer tasks overall.
  */
 public final class Rebalance {
     private final NodeLoads loads;
     private final Instant now;
     private final List<Move> moves = new ArrayList<>();
 
-    /** {@code from}, {@code to}: where it is, and where the scheduler would place it. */
+    /** {@code from} is the task's current node, and {@code to} is where the scheduler would place it. */
     public record Move(Task task, NodeId from, NodeId to) {}
 
     private Rebalance(NodeLoads loads, Instant now) {
@@ -34,7 +34,7 @@ public final class Rebalance {
         this.now = now;
     }
 
-    /** Of services whose tasks may move; each move counts for those after it. */
+    /** Plans the moves for those services whose tasks can move. Each move takes the earlier moves into account. */
     public static List<Move> of(ClusterState state, List<Service> services, Instant now) {
         var rebalance = new Rebalance(NodeLoads.of(state, now), now);
         for (var service : services) {
@@ -52,19 +52,19 @@ public final class Rebalance {
         return List.copyOf(rebalance.moves);
     }
 
-    /** Why the tasks of a service are not moved; empty when they may be. */
+    /** The reason that the service's tasks are not moved, or empty if they can be. */
     public static Optional<String> staysBecause(ClusterState state, Service service) {
         var spec = state.spec(service);
         if (!(spec.mode() instanceof Mode.Replicated) || spec.schedule().isPresent()) {
-            return Optional.of("its mode says where its tasks are");
+            return Optional.of("only replicated services without a schedule are rebalanced");
         }
         if (spec.restart().condition() == Restart.Condition.NONE) {
-            return Optional.of("its tasks run once");
+            return Optional.of("its tasks run only once");
         }
         if (service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused) {
             return Optional.of("it is being updated");
         }
-        return volumeOfNode(spec).map(name -> "its volume " + name + " would stay behind");
+        return volumeOfNode(spec).map(name -> "its volume " + name + " is local to the node and would not move");
     }
 
     private static Optional<String> volumeOfNode(ServiceSpec spec) {
@@ -92,7 +92,7 @@ public final class Rebalance {
             return;
         }
         var to = place.get();
-        // With the task there already.
+        // The loads already include the task on its new node.
         int fewerOfService = ofServiceFrom - (loads.tasks(task.service(), to) - 1);
         int fewer = allFrom - (all(to) - 1);
         if (!to.equals(from) && (fewerOfService >= 2 || (fewerOfService == 1 && fewer >= 2))) {

@@ -14,17 +14,19 @@ import java.util.List;
 import java.util.TreeMap;
 
 /*
- * The tasks that failed are the record of where a service fails; nothing is counted beside the state, so a new leader
- * avoids the same nodes. But a slot keeps only a few old tasks, fewer than it takes to call a node faulty. The restarts
- * that a slot's newest task remembers fill the gap: those without a task any more are laid to the node of the oldest
- * task that is left.
+ * The failed tasks in the state are the only record of where a service fails, so a new leader avoids the same nodes.
+ * However, a slot retains fewer old tasks than it takes to mark a node as faulty. The restart history of the slot's
+ * newest task fills the gap: restarts whose task was deleted are attributed to the node of the oldest remaining task.
  */
-/** Where replicas of a service failed lately. Tasks bound to a node are left out: they have nowhere else to go. */
+/**
+ * Finds the nodes on which a service's replicas failed recently. Tasks bound to a node are ignored because they cannot
+ * run elsewhere.
+ */
 final class RecentFailures {
     /** How far back a failure counts. */
     static final Duration WINDOW = Duration.ofMinutes(5);
 
-    /** So many failures of one spec version on one node. */
+    /** The number of failures of one spec version on one node. */
     record Failure(SpecVersion version, NodeId node, int count) {}
 
     private RecentFailures() {}

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Why no node takes a task: how many nodes each filter refused, in Docker's words. */
+/** Explains in Docker's wording why no node can run a task, by counting the nodes that each filter rejected. */
 final class Rejections {
     private Rejections() {}
 
@@ -26,12 +26,12 @@ final class Rejections {
                 .collect(Collectors.joining("; ", "no suitable node (", ")"));
     }
 
-    /** The same for a task that may go to one node only: the bare phrase. Empty when the node takes it. */
+    /** The reason for a task that is bound to one node, without the prefix. Empty if the node accepts the task. */
     static String of(Demand demand, Seat seat) {
         return Filters.refusing(demand, seat).map(filter -> filter.explain(1)).orElse("");
     }
 
-    /** Filters that refused equally many nodes stay in the order of the pipeline. */
+    /** Filters that rejected the same number of nodes stay in pipeline order. */
     private static List<Map.Entry<Filter, Integer>> mostFirst(EnumMap<Filter, Integer> counts) {
         var entries = new ArrayList<>(counts.entrySet());
         entries.sort(Comparator.comparingInt((Map.Entry<Filter, Integer> entry) -> -entry.getValue()));

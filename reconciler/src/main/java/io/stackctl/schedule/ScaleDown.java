@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Which slots stay when there are too many. Source of the order: Docker. Slots go from nodes that hold most of them,
- * those that do not run before those that do, and high numbers before low ones.
+ * Chooses which slots to keep when scaling down, in Docker's order. Slots are removed first from the nodes with the
+ * most slots, non-running before running, and high numbers before low.
  */
 public final class ScaleDown {
     private record Ranked(Place place, int nthOnNode) {}
 
     private ScaleDown() {}
 
-    /** The places, those to be kept first. */
+    /** Sorts the slots so that those to keep come first. */
     public static List<Place> keepFirst(List<Place> places) {
         var runningFirst = new ArrayList<>(places);
         runningFirst.sort(
@@ -44,7 +44,10 @@ public final class ScaleDown {
                 .findFirst();
     }
 
-    /** Where the slot runs, also while an update has a second task for it; or where its only task is on the way to. */
+    /**
+     * The node on which the slot runs, even if an update has added a second task, or else the node that its only task
+     * is assigned to.
+     */
     private static Optional<NodeId> node(Place place) {
         var staying = place.staying();
         var there = running(place).or(() -> staying.size() == 1 ? Optional.of(staying.getFirst()) : Optional.empty());

@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses nodes for tasks: first those that are bound to one node, then the others, group by group. Tasks of a service
- * spread over the nodes that pass all filters. Deterministic: equals are told apart by node id. Source of the rules:
- * Docker's scheduler.
+ * Assigns tasks to nodes: first the tasks bound to a node, then the others, group by group. A service's tasks are
+ * spread over the nodes that pass all filters. Ties are broken by node ID, so the result is deterministic. The rules
+ * follow Docker's scheduler.
  */
 public final class Scheduler {
     private Scheduler() {}
 
-    /** Places what can be placed. The loads are up to date with it afterwards. */
+    /** Places as many tasks as possible, and updates the loads accordingly. */
     public static Placements place(NodeLoads loads, List<Group> groups) {
         var nodes = new TreeMap<TaskKey, NodeId>();
         var reasons = new TreeMap<TaskKey, String>();
@@ -40,7 +40,7 @@ public final class Scheduler {
             }
             var seat = loads.seat(wanted.bound().get(), group.key());
             if (seat.isEmpty()) {
-                reasons.put(wanted.task(), "its node does not belong to the cluster any more");
+                reasons.put(wanted.task(), "its node is no longer part of the cluster");
             } else if (Filters.pass(group.demand(), seat.get())) {
                 seat.get().take(group.demand());
                 nodes.put(wanted.task(), seat.get().node().id());
@@ -50,7 +50,10 @@ public final class Scheduler {
         }
     }
 
-    /** A node without WireGuard has an encrypted network alone or not at all: it must not come before all others. */
+    /**
+     * A node without WireGuard can use an encrypted network only if no other node does, so it must not be scheduled
+     * first.
+     */
     private static List<Group.Wanted> encryptingFirst(NodeLoads loads, Group group) {
         if (group.demand().encrypted().isEmpty()) {
             return group.tasks();
@@ -90,8 +93,8 @@ public final class Scheduler {
     }
 
     /**
-     * Whether a new task of that spec finds no node only because {@code old} still holds what it needs. Such a slot must
-     * stop the old task first. {@code bound}: the only node it may go to.
+     * Whether a new task of the spec fits nowhere only because {@code old} still holds resources that it needs. Such a
+     * slot must stop the old task first. {@code bound} is the only node that the task can run on.
      */
     public static boolean needsRoomOf(NodeLoads loads, SpecKey spec, Optional<NodeId> bound, Task old) {
         var demand = loads.demand(spec);

@@ -3,11 +3,11 @@ package io.stackctl.schedule;
 import io.stackctl.cluster.Node;
 
 /**
- * One node as the tasks of one service see it; the better seat comes first. A node where the service keeps failing is
- * worse than any other; then the service spreads, then the load of the node. Source of the order: Docker's ranking.
+ * A node as a candidate for the tasks of one service. Better candidates sort first, following Docker's ranking: nodes
+ * where the service keeps failing come last, and the rest are ordered by the service's task count, then by total load.
  */
 final class Seat implements Comparable<Seat> {
-    /** Recent failures from which on a node is avoided. */
+    /** The number of recent failures at which a node is avoided. */
     private static final int FAULTY = 5;
 
     private final NodeLoad load;
@@ -17,8 +17,8 @@ final class Seat implements Comparable<Seat> {
     private int serviceTasks;
 
     /**
-     * {@code secluded}: a task here cannot speak to those of other nodes on a network of the service. So it is the last choice, for the
-     * tasks after it would all have to come here.
+     * {@code secluded} is true if a task on this node could not reach other nodes on one of the service's networks.
+     * Such a node is the last choice, because all later tasks would have to run on it too.
      */
     Seat(NodeLoad load, ServiceLoad service, int failures, boolean secluded) {
         this.secluded = secluded;

@@ -3,13 +3,13 @@ package io.stackctl.schedule;
 import io.stackctl.cluster.SpecVersion;
 import java.util.TreeMap;
 
-/** Where one service's tasks are, and where they failed lately. Nodes by their place in the order of ids. */
+/** Counts one service's tasks and recent failures per node. Nodes are identified by their index in ID order. */
 final class ServiceLoad {
     private final TreeMap<Integer, Integer> tasks = new TreeMap<>();
     private final TreeMap<SpecVersion, TreeMap<Integer, Integer>> failures = new TreeMap<>();
 
     int tasks(int node) {
-        // Most services are on few nodes, or on none yet.
+        // Fast path: most services run on few nodes, or on none yet.
         return tasks.isEmpty() ? 0 : tasks.getOrDefault(node, 0);
     }
 

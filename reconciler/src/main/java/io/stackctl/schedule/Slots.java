@@ -15,14 +15,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which slots of a service count. The reconciler fills and empties them by it, plans count by it, and who shows or waits for
- * a service looks at the same ones: the four that are left of eight need not be numbered 1 to 4.
+ * Classifies the slots of a service. The reconciler, the planner and everything that displays or waits for a service
+ * use this same classification, because slot numbers can have gaps: after scaling from eight to four, the remaining
+ * slots need not be 1 to 4.
  *
- * @param kept those that have what they need, or had it and were given up
- * @param surplus the others that hold tasks, which all go
- * @param missing those that wait for their first task; of a job also those whose turn is yet to come. The first of them
- *     only, a few more than one transaction can fill: a service may want any number
- * @param wanted how many there are to be
+ * @param kept the slots that have a task, or whose restarts are exhausted
+ * @param surplus the other slots that hold tasks, all of which are removed
+ * @param missing the slots that need their first task, including job slots that have not started yet. A service can
+ *     request any number, so the list is cut off just above what one transaction can fill
+ * @param wanted the desired number of slots
  */
 public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, int wanted) {
     private static final int LISTED = Limits.CHANGES_PER_TICK + 1;
@@ -33,7 +34,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         missing = List.copyOf(missing);
     }
 
-    /** {@code places}: all that the service has, in the order of the slots. */
+    /** {@code places} lists all of the service's slots, in order. */
     public static Slots of(ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
         if (spec.schedule().isPresent()) {
             return runs(places, spec.schedule().get().keep());
@@ -45,7 +46,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         };
     }
 
-    /** The same for a service that may be stopped: then nothing is wanted, and of a job only what it has done stays. */
+    /** Also handles a stopped service, which needs no slots. A stopped job keeps only its finished slots. */
     public static Slots of(Service service, ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
         if (!service.stopped()) {
             return of(spec, places, nodes);
@@ -59,7 +60,10 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         return new Slots(kept, surplus, List.of(), kept.size());
     }
 
-    /** Of a schedule: each run has a slot, and none is wanted before its time. The newest that ended are kept, and all that go on. */
+    /**
+     * For a scheduled service, each run has its own slot and no slot is needed in advance. Keeps all active runs and
+     * the newest finished runs.
+     */
     private static Slots runs(List<Place> places, int keep) {
         var kept = new ArrayList<Place>();
         var surplus = new ArrayList<Place>();
@@ -99,7 +103,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         return new Slots(kept, surplus, free(kept, completions - kept.size()), completions);
     }
 
-    /** The lowest numbers that are free come first. */
+    /** Returns the lowest free slot numbers. */
     private static List<Slot> free(List<Place> used, int count) {
         if (count == 0) {
             return List.of();
@@ -116,7 +120,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         return free;
     }
 
-    /** A node that is down or paused keeps the task it has; a drained one gives it up. */
+    /** A node that is down or paused keeps its task. A drained node does not. */
     private static Slots onEachNode(ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
         var allowed = Constraints.all(spec.placement().constraints());
         var keeping = new TreeMap<NodeId, Node>();

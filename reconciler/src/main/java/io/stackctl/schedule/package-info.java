@@ -1,6 +1,6 @@
 /**
- * Where tasks go: groups of equal tasks and the loads of the nodes become placements, or reasons. Start at
- * {@link io.stackctl.schedule.Scheduler}.
+ * The scheduler. It takes groups of identical tasks and the current node loads, and returns placements or the reasons
+ * that there are none. Start at {@link io.stackctl.schedule.Scheduler}.
  */
 @NullMarked
 package io.stackctl.schedule;

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The process of a container. Empty lists and absent values leave the image's own in place.
+ * The process of a container. Empty lists and absent values keep the image's defaults.
  *
  * @param entrypoint replaces the image's entrypoint
  * @param arguments replaces the image's command
- * @param environment {@code NAME=value}, or {@code NAME} alone to take the variable away; sorted
- * @param init whether a small init process is PID 1; absent means the engine's setting
+ * @param environment {@code NAME=value}, or just {@code NAME} to unset the variable; sorted
+ * @param init whether to run an init process as PID 1; absent for the engine's default
  */
 public record Command(
         List<String> entrypoint,
@@ -39,7 +39,7 @@ public record Command(
         groups = List.copyOf(groups);
     }
 
-    /** Values of the environment may be passwords: only the count is shown. */
+    /** Shows only the number of environment variables, because their values may be passwords. */
     @Override
     public String toString() {
         return "Command[" + entrypoint + " " + arguments + ", " + environment.size() + " variables]";

@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * One placement constraint, such as {@code node.labels.zone==a}. Keys and values are kept as written; they compare
- * case-insensitively, but for the label's own name. Source of the grammar: Docker's constraint parser.
+ * A placement constraint, such as {@code node.labels.zone==a}. Keys and values are kept as written and compared
+ * case-insensitively, except for label names. The grammar follows Docker's constraint parser.
  */
 public record Constraint(String key, Operator operator, String value) {
-    /** The two comparisons there are. */
+    /** The comparison operators. */
     public enum Operator {
         EQUAL("=="),
         NOT_EQUAL("!=");
@@ -24,7 +24,7 @@ public record Constraint(String key, Operator operator, String value) {
         }
     }
 
-    /** The outcome of reading a constraint: the constraint, or the sentence that says what is wrong with it. */
+    /** The result of parsing: the constraint, or an error message. */
     public sealed interface Parsed {
         record Valid(Constraint constraint) implements Parsed {}
 
@@ -34,7 +34,7 @@ public record Constraint(String key, Operator operator, String value) {
     private static final Pattern KEY = Pattern.compile("[a-zA-Z_][a-zA-Z0-9\\-_.]+");
     private static final Pattern VALUE = Pattern.compile("[a-zA-Z0-9:\\-_\\s.*()?+\\[\\]\\\\^$|/]+");
 
-    /** Reads {@code key==value} or {@code key!=value}; blanks around key and value do not count. */
+    /** Parses {@code key==value} or {@code key!=value}, ignoring whitespace around the key and the value. */
     public static Parsed parse(String text) {
         var operator = operatorIn(text);
         if (operator.isEmpty()) {

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What a task of the service runs.
+ * The container that each task of a service runs.
  *
- * @param image as the engine takes it: name, tag, and digest once it was resolved
- * @param mounts unique targets, in the order of the file
+ * @param image the image reference passed to the engine: name, tag and, once resolved, digest
+ * @param mounts the mounts, with unique targets, in compose file order
  * @param secrets sorted by name, then target
  * @param configs sorted by name, then target
- * @param stopGrace between the stop signal and the kill
+ * @param stopGrace the time between the stop signal and SIGKILL
  */
 public record ContainerSpec(
         String image,
@@ -30,19 +30,19 @@ public record ContainerSpec(
         NodeAccess access,
         Optional<LogDriver> logDriver,
         PullPolicy pull) {
-    /** When an agent asks the registry for the image before it makes a container of it. */
+    /** When an agent pulls the image before it creates a container. */
     public enum PullPolicy {
-        /** When the image is not on the node. */
+        /** Pull only if the image is not on the node. */
         MISSING,
-        /** For each task, also when the image is there. */
+        /** Pull for every task, even if the image is on the node. */
         ALWAYS,
-        /** It has to be on the node. */
+        /** Never pull. The image must already be on the node. */
         NEVER
     }
 
     public ContainerSpec {
         if (image.isEmpty()) {
-            throw new IllegalArgumentException("a container has an image");
+            throw new IllegalArgumentException("a container must have an image");
         }
         labels = Immutable.sorted((Map<String, String>) labels);
         mounts = List.copyOf(mounts);
@@ -50,7 +50,7 @@ public record ContainerSpec(
         configs = List.copyOf(configs);
     }
 
-    /** Of an image that is pulled where it is missing. */
+    /** Creates a spec with the pull policy MISSING. */
     public ContainerSpec(
             String image,
             Command command,

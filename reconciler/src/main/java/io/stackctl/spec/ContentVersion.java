@@ -3,21 +3,22 @@ package io.stackctl.spec;
 import java.util.Optional;
 
 /**
- * Which content a secret or config has, without telling it. Configs: SHA-256 in lower-case hex. Secrets: HMAC-SHA256
- * with a key of the cluster, so that nobody can try likely values against it. Content that is a template has the name of its
- * driver and a colon in front: the same text makes other files then, and their tasks must be replaced.
+ * Identifies the content of a secret or config without revealing it. For configs, it is the SHA-256 in lower-case hex.
+ * For secrets, it is an HMAC-SHA256 with a cluster key, so that it cannot be used to guess the value. The version of a
+ * template is prefixed with the driver name and a colon, because the same text then produces different files and tasks
+ * must be replaced.
  */
 public record ContentVersion(String value) implements Comparable<ContentVersion> {
-    /** The only driver there is: Go's templates. */
+    /** The only templating driver: Go templates. */
     public static final String GOLANG = "golang";
 
     public ContentVersion {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("a content version is not empty");
+            throw new IllegalArgumentException("a content version must not be empty");
         }
     }
 
-    /** The same content as a template; without a driver as it is. */
+    /** Returns the version of the same content used as a template, or this version if there is no driver. */
     public ContentVersion templated(Optional<String> driver) {
         return driver.map(name -> new ContentVersion(name + ":" + value)).orElse(this);
     }

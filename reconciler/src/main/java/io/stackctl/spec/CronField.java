@@ -27,7 +27,7 @@ enum CronField {
     }
 
     /**
-     * The values that the text selects, as a bit set.
+     * Parses the field into a bit set of the values that it selects.
      *
      * @throws IllegalArgumentException with a message that names this field
      */

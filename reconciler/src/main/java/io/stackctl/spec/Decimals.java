@@ -1,10 +1,10 @@
 package io.stackctl.spec;
 
-/** Numbers with a few decimal places, kept as whole numbers. Java's own decimal numbers take it 20 ms to begin with, which a command has not. */
+/** Formats fixed-point numbers. Avoids {@code BigDecimal}, which adds 20 ms to the CLI's startup time. */
 public final class Decimals {
     private Decimals() {}
 
-    /** {@code 1500} with three places is {@code 1.5}. */
+    /** For example, {@code 1500} with three decimal places is printed as {@code 1.5}. */
     public static String print(long number, int places) {
         var digits = Long.toUnsignedString(Math.abs(number));
         var padded = "0".repeat(Math.max(0, places + 1 - digits.length())) + digits;

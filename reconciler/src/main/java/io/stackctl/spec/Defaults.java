@@ -2,7 +2,7 @@ package io.stackctl.spec;
 
 import java.time.Duration;
 
-/** The only place where a default is written. All but the last two are Docker's. */
+/** All default values of specs. All except the last two match Docker's. */
 public final class Defaults {
     public static final int REPLICAS = 1;
     public static final EndpointMode ENDPOINT_MODE = EndpointMode.VIP;
@@ -17,10 +17,10 @@ public final class Defaults {
     public static final String FILE_OWNER = "0";
     public static final int FILE_MODE = 0444;
 
-    /** Requests that were under way when a task left the load balancers have this long to end. */
+    /** How long in-flight requests have to finish after a task leaves the load balancers. */
     public static final Duration DRAIN = Duration.ofSeconds(1);
 
-    /** A task that does not serve this long after its creation has failed. */
+    /** A task that is not serving this long after its creation counts as failed. */
     public static final Duration PROGRESS_DEADLINE = Duration.ofMinutes(10);
 
     private Defaults() {}

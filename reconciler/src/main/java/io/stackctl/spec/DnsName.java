@@ -1,8 +1,11 @@
 package io.stackctl.spec;
 
-/** The rule for names of services and networks, which are asked for by name: Docker's manager's. */
+/**
+ * Validates the names of services and networks, which are used in DNS queries. The rule matches that of Docker's swarm
+ * manager.
+ */
 public final class DnsName {
-    /** Characters of a name at the most. */
+    /** The maximum length of a name. */
     public static final int LONGEST = 63;
 
     private DnsName() {}
@@ -11,7 +14,10 @@ public final class DnsName {
         return name.length() > LONGEST;
     }
 
-    /** Letters, digits, and between them {@code -} and {@code _}; false also for what is too long. */
+    /**
+     * Whether the name is within the length limit and consists of letters and digits, with {@code -} and {@code _}
+     * allowed between them.
+     */
     public static boolean valid(String name) {
         if (name.isEmpty() || tooLong(name)) {
             return false;

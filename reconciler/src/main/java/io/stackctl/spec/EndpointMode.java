@@ -1,6 +1,6 @@
 package io.stackctl.spec;
 
-/** What a service's name resolves to: one address in front of the tasks, or the tasks themselves. */
+/** What a service's name resolves to: a virtual IP, or the addresses of its tasks (DNS round-robin). */
 public enum EndpointMode {
     VIP,
     DNSRR

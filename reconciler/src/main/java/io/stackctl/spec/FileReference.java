@@ -3,12 +3,12 @@ package io.stackctl.spec;
 import java.util.Optional;
 
 /**
- * A secret or config that a service's tasks find as a file.
+ * A secret or config that is mounted as a file in a service's tasks.
  *
- * @param name of the secret or config in the cluster
- * @param version the content that is meant; empty until the planner pins it
- * @param target path of the file: absolute, or below {@code /run/secrets} (secrets) or {@code /} (configs)
- * @param mode permission bits, such as 0444
+ * @param name the name of the secret or config in the cluster
+ * @param version the content version; empty until the planner pins it
+ * @param target the file's path: absolute, or relative to {@code /run/secrets} (secrets) or {@code /} (configs)
+ * @param mode the permission bits, such as 0444
  */
 public record FileReference(
         String name, Optional<ContentVersion> version, String target, String uid, String gid, int mode) {

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the engine learns whether a container does its work. An absent value leaves the image's own in place.
+ * A container's health check. An absent value keeps the image's setting.
  *
- * @param test as the engine takes it: {@code [NONE]}, {@code [CMD, ...]} or {@code [CMD-SHELL, text]}; empty: the image's
+ * @param test the test in the engine's format: {@code [NONE]}, {@code [CMD, ...]} or {@code [CMD-SHELL, text]}; empty
+ *     to use the image's test
  */
 public record Healthcheck(
         List<String> test,
@@ -16,7 +17,7 @@ public record Healthcheck(
         Optional<Duration> startPeriod,
         Optional<Duration> startInterval,
         Optional<Integer> retries) {
-    /** Whatever the image has is switched off. */
+    /** Disables the image's health check. */
     public static final Healthcheck OFF = new Healthcheck(
             List.of("NONE"), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -24,7 +25,7 @@ public record Healthcheck(
         test = List.copyOf(test);
     }
 
-    /** Whether the file switches off the check that the image may have. */
+    /** Whether this disables the image's health check. */
     public boolean disabled() {
         return test.equals(List.of("NONE"));
     }

@@ -1,15 +1,18 @@
 package io.stackctl.spec;
 
-/** The registry that an image's name leads to. */
+/** Determines the registry of an image reference. */
 public final class ImageRegistry {
-    /** Where names without a host lead. */
+    /** The registry for references without a host. */
     public static final String HUB = "docker.io";
 
     private static final String HUB_OF_OLD = "index.docker.io";
 
     private ImageRegistry() {}
 
-    /** Its host, with the port if the name has one. The first part of a name is a host if it looks like one. */
+    /**
+     * Returns the registry host, with its port if the reference has one. The first path component is treated as a host
+     * if it looks like one.
+     */
     public static String of(String image) {
         int slash = image.indexOf('/');
         var first = slash < 0 ? "" : image.substring(0, slash);

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Copies of collections whose iteration order is the order of their keys, the same in every run. {@code Map.copyOf} and
- * {@code Set.copyOf} order differently in each JVM, which would let replicas of the state drift apart.
+ * Creates immutable collections that iterate in key order. The order of {@code Map.copyOf} and {@code Set.copyOf}
+ * differs between JVM runs, which would make replicas of the state diverge.
  */
 public final class Immutable {
     private Immutable() {}

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** An IPv4 address as a number, so that address arithmetic needs no network library. */
 public record Ipv4Address(int bits) implements Comparable<Ipv4Address> {
-    /** Reads four decimal parts of 0 to 255; anything else is empty. */
+    /** Parses dotted-decimal notation. Returns empty if the text is invalid. */
     public static Optional<Ipv4Address> parse(String text) {
         var parts = text.split("\\.", -1);
         if (parts.length != 4) {

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** An IPv6 address as a number, its first half and its second. */
+/** An IPv6 address, stored as its high and low 64 bits. */
 public record Ipv6Address(long high, long low) implements Comparable<Ipv6Address> {
     private static final Comparator<Ipv6Address> ORDER = Comparator.comparing(Ipv6Address::high, Long::compareUnsigned)
             .thenComparing(Ipv6Address::low, Long::compareUnsigned);
@@ -15,7 +15,7 @@ public record Ipv6Address(long high, long low) implements Comparable<Ipv6Address
     private static final int HEXADECIMAL = 16;
     private static final int GROUP = 0xffff;
 
-    /** Reads what RFC 4291 allows, the last four bytes as an IPv4 address among it; anything else is empty. */
+    /** Parses any RFC 4291 notation, including an embedded IPv4 address. Returns empty if the text is invalid. */
     public static Optional<Ipv6Address> parse(String text) {
         int last = text.lastIndexOf(':') + 1;
         if (text.indexOf('.') >= 0) {
@@ -73,7 +73,7 @@ public record Ipv6Address(long high, long low) implements Comparable<Ipv6Address
         return ORDER.compare(this, other);
     }
 
-    /** As RFC 5952 wants it, and programs print it: the longest gap is left out. */
+    /** Returns the canonical form (RFC 5952), in which the longest run of zeros is compressed. */
     @Override
     public String toString() {
         int gap = GROUPS;

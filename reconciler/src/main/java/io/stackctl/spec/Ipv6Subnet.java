@@ -3,10 +3,10 @@ package io.stackctl.spec;
 import java.util.Optional;
 
 /**
- * An IPv6 network, such as {@code fd5c:1:2:3::/64}. The base has no bit set beyond the prefix.
+ * An IPv6 subnet, such as {@code fd5c:1:2:3::/64}. The base address has no host bits set.
  *
- * <p>Nobody gives out addresses of it: each belongs to an IPv4 address of the same network, which it has at its end. So whoever knows the
- * subnet knows them all.
+ * <p>Its addresses are not allocated. Each is derived from an IPv4 address on the same network, which forms its last 32
+ * bits.
  */
 public record Ipv6Subnet(Ipv6Address base, int prefix) implements Comparable<Ipv6Subnet> {
     /** The longest prefix that leaves room for an IPv4 address. */
@@ -16,12 +16,12 @@ public record Ipv6Subnet(Ipv6Address base, int prefix) implements Comparable<Ipv
 
     public Ipv6Subnet {
         if (prefix < 0 || prefix > BITS) {
-            throw new IllegalArgumentException("a prefix lies between 0 and 128: " + prefix);
+            throw new IllegalArgumentException("a prefix length must be between 0 and 128: " + prefix);
         }
         base = start(base, prefix);
     }
 
-    /** Reads {@code ADDRESS/PREFIX}; host bits are dropped; anything else is empty. */
+    /** Parses {@code ADDRESS/PREFIX} and clears the host bits. Returns empty if the text is invalid. */
     public static Optional<Ipv6Subnet> parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0 || !text.substring(slash + 1).matches("[0-9]{1,3}")) {
@@ -33,17 +33,17 @@ public record Ipv6Subnet(Ipv6Address base, int prefix) implements Comparable<Ipv
                 .map(base -> new Ipv6Subnet(base, prefix));
     }
 
-    /** The address of whoever has that IPv4 address on the network. */
+    /** The IPv6 address derived from the given IPv4 address. */
     public Ipv6Address beside(Ipv4Address address) {
         return new Ipv6Address(base.high(), base.low() | address.unsigned());
     }
 
-    /** The addresses of all who have an IPv4 address of that part of the network. */
+    /** The IPv6 range derived from the given IPv4 range. */
     public Ipv6Subnet beside(Subnet part) {
         return new Ipv6Subnet(beside(part.base()), LONGEST + part.prefix());
     }
 
-    /** The IPv4 address that an address here belongs to; empty for one that belongs to none. */
+    /** The IPv4 address from which the given address was derived, or empty if it is not a derived address. */
     public Optional<Ipv4Address> ipv4(Ipv6Address address) {
         var ipv4 = new Ipv4Address((int) address.low());
         return beside(ipv4).equals(address) ? Optional.of(ipv4) : Optional.empty();

@@ -3,52 +3,50 @@ package io.stackctl.spec;
 import java.time.Duration;
 
 /*
- * Why two tasks of a leased service never run at one time
- *
- * A node's agent numbers its heartbeats. A leader acknowledges one only after a majority of the managers has confirmed,
- * later than the heartbeat came, that it leads. So a heartbeat that was acknowledged was sent before any other manager
- * was elected, and before the leader heard of the node last. The agent counts from that sending, the leader from that
- * hearing, or a new one from its election: the leader's count begins later, and it counts longer.
+ * Two tasks of a leased slot never run at the same time, for the following reason. An agent numbers its heartbeats. A
+ * leader acknowledges a heartbeat only after a quorum has confirmed its leadership, and that confirmation comes after
+ * the heartbeat arrived. An acknowledged heartbeat was therefore sent before any other manager was elected, and before
+ * the leader's last contact with the node. The agent counts from when it sent the heartbeat. The leader counts from its
+ * last contact, or a new leader from its election. The leader's timer thus starts later, and it also runs longer.
  */
 /**
- * How long tasks may run on a node whose agent has lost the managers. Within {@code time} from the sending of its last
- * acknowledged heartbeat the agent has stopped them; a leader starts no other task in their place before
- * {@link #replacedAfter}.
+ * How long tasks may keep running on a node that has lost contact with the managers. The agent stops them within {@code
+ * time} of sending its last acknowledged heartbeat. The leader starts no replacement before {@link #replacedAfter}.
  */
 public record Lease(Duration time) {
-    /** The shortest lease: the election of a new leader must fit into what is left before an agent begins to stop. */
+    /** The minimum lease. A leader election must complete before an agent starts to stop tasks. */
     public static final Duration LEAST = Duration.ofSeconds(10);
 
-    /** For a supervisor that starts a daemon again which died just before it would have stopped its tasks. */
+    /** Time for a supervisor to restart a daemon that crashed just before it would have stopped its tasks. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
-    /** What an engine may take to kill a container, within the lease. */
+    /** The part of the lease that is reserved for the engine to kill a container. */
     private static final Duration KILL = Duration.ofSeconds(1);
 
-    /** The part of a lease that the stop of its tasks may take at the most: one in so many. */
+    /** Stopping tasks may take at most 1/n of the lease. */
     private static final int STOP_SHARE = 4;
 
-    /** Clocks that run apart by less than this do no harm: one in so many. */
+    /** A clock rate difference of up to 1/n is tolerated. */
     private static final int CLOCK_SHARE = 10;
 
     public Lease {
         if (time.compareTo(LEAST) < 0) {
-            throw new IllegalArgumentException("a lease lasts " + LEAST.toSeconds() + " s at least");
+            throw new IllegalArgumentException("a lease must be at least " + LEAST.toSeconds() + " s");
         }
     }
 
-    /** How long a task may take to stop when its lease ends. {@code usual}: how long it may take otherwise. */
+    /** The stop grace period when the lease expires. {@code usual} is the task's normal grace period. */
     public Duration stopGrace(Duration usual) {
         var most = time.dividedBy(STOP_SHARE);
         return usual.compareTo(most) < 0 ? usual : most;
     }
 
-    /** When the stop of a task begins, from the sending of the last acknowledged heartbeat. */
+    /** The time from sending the last acknowledged heartbeat until the agent starts to stop a task. */
     public Duration stopsAfter(Duration usualGrace) {
         return time.minus(stopGrace(usualGrace)).minus(KILL);
     }
 
-    /** When another task may start in the place of one, from the last word of its node. */
+    /** The time from the last contact with a node until its tasks may be replaced. */
     public Duration replacedAfter() {
         var whole = time.plus(GRACE);
         return whole.plus(whole.dividedBy(CLOCK_SHARE));

@@ -3,7 +3,7 @@ package io.stackctl.spec;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** Where a container's output goes. */
+/** A container's logging driver and its options. */
 public record LogDriver(String name, SortedMap<String, String> options) {
     public LogDriver {
         options = Immutable.sorted((Map<String, String>) options);

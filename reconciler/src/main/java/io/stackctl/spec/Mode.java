@@ -1,6 +1,9 @@
 package io.stackctl.spec;
 
-/** How many tasks a service wants, and whether they are meant to end. The kind of a service's mode never changes. */
+/**
+ * A service's mode: how many tasks it has, and whether they run to completion. A service cannot switch to a different
+ * kind of mode.
+ */
 public sealed interface Mode {
     /** {@code replicas} tasks anywhere in the cluster, kept running. */
     record Replicated(int replicas) implements Mode {
@@ -26,7 +29,7 @@ public sealed interface Mode {
     /** One successful run on each node that meets the constraints. */
     record GlobalJob() implements Mode {}
 
-    /** Whether tasks of this mode are meant to end with success. */
+    /** Whether tasks of this mode run to completion. */
     default boolean job() {
         return switch (this) {
             case Replicated _, Global _ -> false;

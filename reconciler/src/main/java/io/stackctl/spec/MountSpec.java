@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Something that appears at a path inside the container. */
+/** A mount in a container. */
 public sealed interface MountSpec {
     String target();
 
@@ -15,11 +15,11 @@ public sealed interface MountSpec {
     /** The driver that keeps volumes on the node's own disk. */
     String LOCAL = "local";
 
-    /** A path of the node. {@code propagation}: one of the six kernel modes. */
+    /** A bind mount of a host path. {@code propagation} is one of the kernel's six propagation modes. */
     record Bind(String source, String target, boolean readOnly, Optional<String> propagation, boolean createSource)
             implements MountSpec {}
 
-    /** A volume of the node's engine; without a name an anonymous one that ends with the container. */
+    /** A volume of the node's engine. A volume without a name is anonymous and is removed with the container. */
     record Volume(
             Optional<String> name,
             String target,
@@ -33,13 +33,16 @@ public sealed interface MountSpec {
             labels = Immutable.sorted((Map<String, String>) labels);
         }
 
-        /** What engines make it with, also where nothing is said. */
+        /** The driver that the engine uses to create the volume, with the default filled in. */
         public Driver maker() {
             var said = driver.orElseGet(() -> new Driver("", Immutable.emptyMap()));
             return said.name().isEmpty() ? new Driver(LOCAL, said.options()) : said;
         }
 
-        /** Whether it is one node's own, by name. One with a device may be anything, such as a share that all nodes mount. */
+        /**
+         * Whether this is a named volume on the node's local disk. A volume with a {@code device} option does not
+         * count, because it may be shared storage.
+         */
         public boolean onNodeDisk() {
             var maker = maker();
             return name.isPresent()
@@ -47,19 +50,22 @@ public sealed interface MountSpec {
                     && !maker.options().containsKey("device");
         }
 
-        /** Whether more than its name is said of it, as of every volume of a stack that is not external. */
+        /** Whether the volume has a driver or labels, as every non-external volume of a stack does. */
         public boolean described() {
             return driver.isPresent() || !labels.isEmpty();
         }
     }
 
-    /** The volume plugin that makes a volume. */
+    /** A volume driver and its options. */
     record Driver(String name, SortedMap<String, String> options) {
         public Driver {
             options = Immutable.sorted((Map<String, String>) options);
         }
 
-        /** What another driver of the same volume differs in, by name: options may hold passwords. */
+        /**
+         * The names of the settings that differ from another driver's. Values are omitted because options may contain
+         * passwords.
+         */
         public SortedSet<String> differences(Driver other) {
             var names = new TreeSet<String>();
             if (!name.equals(other.name)) {
@@ -77,9 +83,9 @@ public sealed interface MountSpec {
         }
     }
 
-    /** Memory. {@code sizeBytes} 0: no limit; {@code mode}: file mode bits of its root. */
+    /** An in-memory file system. {@code sizeBytes} is 0 for no limit, and {@code mode} is the file mode of its root. */
     record Tmpfs(String target, boolean readOnly, long sizeBytes, Optional<Integer> mode) implements MountSpec {}
 
-    /** A named pipe of Windows nodes. */
+    /** A named pipe, on Windows nodes. */
     record NamedPipe(String source, String target, boolean readOnly) implements MountSpec {}
 }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a container names itself and finds others.
+ * A container's hostname and DNS settings.
  *
- * @param hosts extra lines of the hosts file, in the order of the file
- * @param servers name servers to use instead of the cluster's
+ * @param hosts extra entries for the hosts file, in compose file order
+ * @param servers DNS servers to use instead of the cluster's
  */
 public record Naming(
         Optional<String> hostname,

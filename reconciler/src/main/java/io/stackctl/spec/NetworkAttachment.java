@@ -9,11 +9,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * That a service's tasks are on a network.
+ * Attaches a service's tasks to a network.
  *
  * @param network the network's name in the cluster, such as {@code demo_default}
- * @param aliases further names for the service on that network, sorted as the file gave them
- * @param address the fixed address asked for, of use with one replica only
+ * @param aliases additional DNS names for the service on that network, in compose file order
+ * @param address the requested fixed address; usable only with a single replica
  */
 public record NetworkAttachment(
         String network, List<String> aliases, SortedMap<String, String> driverOptions, Optional<Ipv4Address> address) {
@@ -22,7 +22,7 @@ public record NetworkAttachment(
         driverOptions = Immutable.sorted((Map<String, String>) driverOptions);
     }
 
-    /** By what a service with this name is found on the network, as the name server knows it. */
+    /** The lower-case DNS names that a service with the given name has on the network. */
     public SortedSet<String> names(String service) {
         var names = new TreeSet<String>();
         names.add(service.toLowerCase(Locale.ROOT));

@@ -8,10 +8,10 @@ import java.util.SortedMap;
 /**
  * A network that a stack owns.
  *
- * @param name unique among networks of the cluster, such as {@code demo_default}
- * @param internal whether containers on it are kept from the outside
- * @param pools the address ranges asked for; empty means that the cluster chooses
- * @param ipv6 present when containers have an IPv6 address as well
+ * @param name unique among the cluster's networks, such as {@code demo_default}
+ * @param internal whether its containers are isolated from external networks
+ * @param pools the requested address ranges; empty to have the cluster allocate a subnet
+ * @param ipv6 present if containers also get an IPv6 address
  */
 public record NetworkSpec(
         String name,
@@ -22,21 +22,21 @@ public record NetworkSpec(
         SortedMap<String, String> labels,
         List<Pool> pools,
         Optional<Ipv6Pool> ipv6) {
-    /** The network over which published ports reach services that have no other. */
+    /** The network over which published ports reach services that have no other network. */
     public static final String INGRESS = "ingress";
 
-    /** As Docker calls the driver's option; its value does not matter. */
+    /** Docker's name for the driver option. Its value is ignored. */
     private static final String ENCRYPTED = "encrypted";
 
-    /** One address range. {@code range} narrows what is handed out. */
+    /** An address pool. {@code range} restricts which of its addresses are allocated. */
     public record Pool(Subnet subnet, Optional<Ipv4Address> gateway, Optional<Subnet> range) {}
 
-    /** Where its IPv6 addresses are from; empty means that the cluster chooses. */
+    /** The requested IPv6 subnet; empty to have the cluster allocate one. */
     public record Ipv6Pool(Optional<Ipv6Subnet> subnet) {
         public static final Ipv6Pool ANY = new Ipv6Pool(Optional.empty());
     }
 
-    /** One with IPv4 addresses alone. */
+    /** Creates an IPv4-only spec. */
     public NetworkSpec(
             String name,
             String driver,
@@ -58,7 +58,7 @@ public record NetworkSpec(
         return new NetworkSpec(name, driver, driverOptions, internal, attachable, labels, pools);
     }
 
-    /** Whether nobody between the machines may read what its containers say to each other. */
+    /** Whether the network's traffic between nodes must be encrypted. */
     public boolean encrypted() {
         return driverOptions.containsKey(ENCRYPTED)
                 && switch (driver) {

@@ -3,7 +3,7 @@ package io.stackctl.spec;
 import java.util.List;
 import java.util.Optional;
 
-/** A service of which nothing but a name and an image is said: all else is a default. */
+/** Creates a service spec from a name and an image, with defaults for everything else. */
 public final class NewService {
     private NewService() {}
 

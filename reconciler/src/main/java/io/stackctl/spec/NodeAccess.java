@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a container is given of its node, or shares with it, beyond the engine's defaults. Empty lists, zero and absent
- * values leave the default in place.
+ * The host resources that a container can access or share, beyond the engine's defaults. Empty lists, zero and absent
+ * values keep the default.
  *
- * @param devices of the node, in the order of the file
- * @param deviceRules of the control group, such as {@code c 1:3 mr}
- * @param sharedMemoryBytes size of {@code /dev/shm}; 0 means the engine's default
- * @param cgroupParent the control group that the container's own is made in
- * @param runtime name of an OCI runtime that the engine knows
+ * @param devices the host devices, in compose file order
+ * @param deviceRules the device cgroup rules, such as {@code c 1:3 mr}
+ * @param sharedMemoryBytes the size of {@code /dev/shm}; 0 for the engine's default
+ * @param cgroupParent the parent of the container's cgroup
+ * @param runtime the name of an OCI runtime configured in the engine
  */
 public record NodeAccess(
         List<Device> devices,
@@ -21,15 +21,15 @@ public record NodeAccess(
         Optional<String> cgroupParent,
         Optional<String> runtime) {
     /**
-     * A device of the node.
+     * A host device.
      *
-     * @param source path on the node
-     * @param target path in the container
-     * @param permissions some of {@code r}, {@code w} and {@code m}
+     * @param source the path on the host
+     * @param target the path in the container
+     * @param permissions any combination of {@code r}, {@code w} and {@code m}
      */
     public record Device(String source, String target, String permissions) {}
 
-    /** In whose namespaces the container is, in the engine's words, such as {@code host}. */
+    /** The container's namespace modes in the engine's syntax, such as {@code host}. */
     public record Namespaces(
             Optional<String> process,
             Optional<String> ipc,
@@ -47,7 +47,7 @@ public record NodeAccess(
         devices = List.copyOf(devices);
         deviceRules = List.copyOf(deviceRules);
         if (sharedMemoryBytes < 0) {
-            throw new IllegalArgumentException("a size is not negative: " + sharedMemoryBytes);
+            throw new IllegalArgumentException("a size must not be negative: " + sharedMemoryBytes);
         }
     }
 }

@@ -4,20 +4,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The times of a task's coming and going that are ours, not Docker's.
+ * The task lifecycle timings that stackctl adds to Docker's.
  *
- * @param drain how long a task lives on after it left every load balancer, before it gets its stop signal
- * @param progressDeadline a task that does not serve this long after its creation counts as failed
- * @param lease for tasks that must never run twice; empty for those that run on whatever becomes of the managers
+ * @param drain how long a task keeps running between leaving all load balancers and receiving its stop signal
+ * @param progressDeadline a task that is not serving this long after its creation counts as failed
+ * @param lease present for tasks that must never run twice at the same time; empty for tasks that keep running without
+ *     contact with the managers
  */
 public record Pace(Duration drain, Duration progressDeadline, Optional<Lease> lease) {
     public Pace {
         if (drain.isNegative() || progressDeadline.isNegative() || progressDeadline.isZero()) {
-            throw new IllegalArgumentException("drain must not be negative, the progress deadline must be positive");
+            throw new IllegalArgumentException("drain must not be negative, and the progress deadline must be positive");
         }
     }
 
-    /** Without a lease. */
+    /** Creates timings without a lease. */
     public Pace(Duration drain, Duration progressDeadline) {
         this(drain, progressDeadline, Optional.empty());
     }

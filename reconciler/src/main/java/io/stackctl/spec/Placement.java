@@ -3,13 +3,13 @@ package io.stackctl.spec;
 import java.util.List;
 
 /**
- * Where tasks of a service may run, and how they spread.
+ * Where a service's tasks may run, and how they are spread.
  *
  * @param preferences label descriptors to spread over, such as {@code node.labels.zone}, most important first
- * @param maxReplicasPerNode tasks of this service that one node may hold; 0 means no limit
- * @param platforms what the user wants it to run on; empty means anything
- * @param imagePlatforms what its registry says that the image was built for; empty when that is not known. Managers learn it
- *     with the image's digest: by itself it changes no service
+ * @param maxReplicasPerNode the maximum number of the service's tasks on one node; 0 means no limit
+ * @param platforms the platforms that the user allows; empty means any
+ * @param imagePlatforms the platforms that the registry lists for the image; empty if unknown. They are resolved with
+ *     the image's digest, and a change to them alone does not update the service
  */
 public record Placement(
         List<Constraint> constraints,
@@ -29,7 +29,7 @@ public record Placement(
         }
     }
 
-    /** Of an image that nothing is known of. */
+    /** Creates a placement for an image whose platforms are unknown. */
     public Placement(
             List<Constraint> constraints, List<String> preferences, int maxReplicasPerNode, List<Platform> platforms) {
         this(constraints, preferences, maxReplicasPerNode, platforms, List.of());

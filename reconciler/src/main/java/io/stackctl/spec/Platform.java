@@ -1,4 +1,4 @@
 package io.stackctl.spec;
 
-/** What an image runs on, or a node offers. An empty field of a demand matches everything. */
+/** The operating system and architecture of an image or a node. In a requirement, an empty field matches anything. */
 public record Platform(String os, String architecture) {}

@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * One published port.
+ * A published port.
  *
  * @param target the port inside the container
- * @param published the port outside; empty means that the cluster chooses one
- * @param hostAddress the only address to listen on, such as {@code 127.0.0.1}; empty means all
- * @param park how long nodes hold a new connection while no task serves; empty means what they do without being told
- * @param proxyProtocol whether each connection begins with a header of the PROXY protocol, version 2, that tells the client's address
+ * @param published the external port; empty to have the cluster assign one
+ * @param hostAddress the address to listen on, such as {@code 127.0.0.1}; empty for all addresses
+ * @param park how long nodes hold a new connection while no task is serving; empty for the default
+ * @param proxyProtocol whether each connection starts with a PROXY protocol version 2 header that carries the client's
+ *     address
  */
 public record PortSpec(
         int target,
@@ -20,10 +21,10 @@ public record PortSpec(
         Optional<String> hostAddress,
         Optional<Duration> park,
         boolean proxyProtocol) {
-    /** Nodes hold no connection for longer, whatever a spec says: each takes a socket. */
+    /** The maximum time that nodes hold a connection, regardless of the spec, because each connection uses a socket. */
     public static final Duration LONGEST_PARK = Duration.ofMinutes(10);
 
-    /** Transport of a port. */
+    /** The transport protocol of a port. */
     public enum Protocol {
         TCP,
         UDP,
@@ -39,7 +40,10 @@ public record PortSpec(
         }
     }
 
-    /** INGRESS: every node forwards to the tasks. HOST: only the node of a task, straight to it. */
+    /**
+     * INGRESS publishes the port on every node through the routing mesh. HOST publishes it directly on each task's
+     * node.
+     */
     public enum PublishMode {
         INGRESS,
         HOST
@@ -62,7 +66,7 @@ public record PortSpec(
                 && (hostAddress.isEmpty() || other.hostAddress.isEmpty() || hostAddress.equals(other.hostAddress));
     }
 
-    /** The same with a number outside that the cluster chose. */
+    /** Returns a copy with the published port that the cluster assigned. */
     public PortSpec withPublished(Optional<Integer> number) {
         return new PortSpec(target, number, protocol, mode, hostAddress, park, proxyProtocol);
     }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What the kernel allows a container beyond, or short of, the engine's defaults.
+ * A container's kernel privileges and limits, relative to the engine's defaults.
  *
- * @param capabilitiesAdded names with {@code CAP_} prefix, or {@code ALL}; sorted
+ * @param capabilitiesAdded names with the {@code CAP_} prefix, or {@code ALL}; sorted
  * @param ulimits sorted by name
  * @param isolation Windows only
  */
@@ -22,7 +22,7 @@ public record Privileges(
         List<String> securityOptions,
         Optional<Integer> oomScoreAdjustment,
         Optional<String> isolation) {
-    /** One kernel limit of a process; -1 means none. */
+    /** A process resource limit; -1 means unlimited. */
     public record Ulimit(String name, long soft, long hard) {}
 
     public static final Privileges NORMAL = new Privileges(

@@ -3,21 +3,23 @@ package io.stackctl.spec;
 import java.time.Duration;
 
 /**
- * What happens when a task ends by itself.
+ * The restart policy for tasks that end on their own.
  *
- * @param delay between the end of a task and the start of the next attempt
- * @param maxAttempts restarts of one slot and spec version before it is given up; 0 means no limit
- * @param window restarts further back than this do not count against {@code maxAttempts}; zero means all count
+ * @param delay the time between the end of a task and the start of the next attempt
+ * @param maxAttempts the maximum number of restarts per slot and spec version; 0 means no limit
+ * @param window older restarts do not count toward {@code maxAttempts}; zero means that all restarts count
  */
 public record Restart(Condition condition, Duration delay, int maxAttempts, Duration window) {
-    /** Which ends are followed by a new attempt. */
+    /** Which kinds of exit cause a restart. */
     public enum Condition {
         NONE,
         ON_FAILURE,
         ANY
     }
 
-    /** A delay of this length is no pause after a mishap: it says when the next run is due. */
+    /**
+     * A delay of at least this length is treated as the interval between periodic runs, not as a pause after a failure.
+     */
     private static final Duration BETWEEN_RUNS = Duration.ofSeconds(30);
 
     public Restart {
@@ -26,7 +28,7 @@ public record Restart(Condition condition, Duration delay, int maxAttempts, Dura
         }
     }
 
-    /** Whether tasks are meant to run now and then: one that ends well has done its work, and the next follows after the delay. */
+    /** Whether tasks run periodically: a successful exit is expected, and the next run starts after the delay. */
     public boolean periodic() {
         return condition == Condition.ANY && delay.compareTo(BETWEEN_RUNS) >= 0;
     }

@@ -3,12 +3,13 @@ package io.stackctl.spec;
 import java.time.Duration;
 
 /**
- * How an update, or a rollback, walks over the slots of a service.
+ * The configuration of a rolling update or a rollback.
  *
- * @param parallelism slots in work at once; 0 means all
- * @param delay between the end of one slot and the start of the next in the same place
- * @param monitor how long a new task is watched for failure after it began to serve
- * @param maxFailureRatio failed slots divided by all slots of the rollout; above it {@code onFailure} happens
+ * @param parallelism the number of slots updated at once; 0 means all
+ * @param delay the time between finishing one slot and starting the slot that takes its place in the update window
+ * @param monitor how long a new task is monitored for failure after it starts serving
+ * @param maxFailureRatio the tolerated ratio of failed slots to all slots of the rollout; exceeding it triggers {@code
+ *     onFailure}
  */
 public record Rollout(
         int parallelism, Duration delay, Duration monitor, double maxFailureRatio, OnFailure onFailure, Order order) {
@@ -30,7 +31,7 @@ public record Rollout(
             throw new IllegalArgumentException("rollout parallelism, delay and monitor must not be negative");
         }
         if (!(maxFailureRatio >= 0 && maxFailureRatio <= 1)) {
-            throw new IllegalArgumentException("max failure ratio must lie between 0 and 1: " + maxFailureRatio);
+            throw new IllegalArgumentException("max failure ratio must be between 0 and 1: " + maxFailureRatio);
         }
     }
 

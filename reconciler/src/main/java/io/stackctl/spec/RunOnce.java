@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The spec of a service that runs one command once, in a container like those of another service. */
+/** Derives the spec of a one-off service that runs a command once, in a container like those of another service. */
 public final class RunOnce {
     /** The service label that names the service from which this one was derived. */
     public static final String SOURCE_LABEL = "io.stackctl.derived-from";
@@ -31,8 +31,9 @@ public final class RunOnce {
     }
 
     /**
-     * With the service's networks, files, limits, reservations, placement and stack labels. The manager adds its registry credentials. It has neither
-     * the ports nor the aliases, so that no client is routed to it, and no health check, which would end it.
+     * Copies the service's networks, files, limits, reservations, placement and stack labels. The manager adds its
+     * registry credentials. Ports and aliases are omitted so that no client is routed to the task, and the health check
+     * is disabled because it would kill the task.
      */
     public static ServiceSpec like(ServiceSpec service, String name, Command command, Mode mode) {
         var once = NewService.of(name, service.container().image());
@@ -64,7 +65,7 @@ public final class RunOnce {
                 0);
     }
 
-    /** The command of a container with other arguments, and without a terminal. */
+    /** Returns the command with different arguments and no terminal. */
     public static Command arguments(Command command, List<String> arguments) {
         return new Command(
                 command.entrypoint(),

@@ -1,37 +1,37 @@
 package io.stackctl.spec;
 
 /**
- * When a service runs its command by the clock.
+ * The cron schedule on which a service runs.
  *
  * @param cron see {@link CronExpression}
- * @param zone in which they count, such as {@code Europe/Berlin}
- * @param keep how many runs that ended are kept, with their output
+ * @param zone the time zone in which the expression is evaluated, such as {@code Europe/Berlin}
+ * @param keep the number of finished runs to retain, with their logs
  */
 public record Schedule(String cron, String zone, Overlap overlap, int keep) {
     public static final String DEFAULT_ZONE = "UTC";
     public static final int DEFAULT_KEEP = 3;
     public static final int KEEP_MOST = 100;
 
-    /** What happens when a run is due and the last one still goes on. */
+    /** What happens when a run is due while the previous run is still active. */
     public enum Overlap {
-        /** It is left out. */
+        /** The new run is skipped. */
         SKIP,
-        /** The last one is stopped, and then it begins. */
+        /** The previous run is stopped, then the new run starts. */
         REPLACE,
-        /** Both run. */
+        /** Both runs proceed concurrently. */
         ALLOW
     }
 
     public Schedule {
         if (cron.isBlank() || zone.isBlank()) {
-            throw new IllegalArgumentException("a schedule has a cron expression and a time zone");
+            throw new IllegalArgumentException("a schedule must have a cron expression and a time zone");
         }
         if (keep < 1 || keep > KEEP_MOST) {
-            throw new IllegalArgumentException("a schedule keeps 1 to " + KEEP_MOST + " runs: " + keep);
+            throw new IllegalArgumentException("a schedule must keep between 1 and " + KEEP_MOST + " runs: " + keep);
         }
     }
 
-    /** The part that says when: another one makes another timetable. */
+    /** The cron expression and the time zone, which together determine the run times. */
     public String timetable() {
         return cron + " " + zone;
     }

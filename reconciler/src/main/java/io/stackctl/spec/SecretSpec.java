@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A secret that a stack owns. The content travels beside the spec, never in it.
+ * A secret that a stack owns. Its content is sent separately and is never part of the spec.
  *
- * @param version of the content; empty until the cluster has taken the content in
+ * @param version the content's version; empty until the cluster has received the content
  */
 public record SecretSpec(
         String name, SortedMap<String, String> labels, Optional<ContentVersion> version, Optional<String> templating) {

@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What the user asked for, for one service. Total: every default is filled in when it is made.
+ * The desired configuration of one service. All defaults are filled in when it is created.
  *
- * @param name unique among services of the cluster, such as {@code demo_web}
- * @param labels of the service, not of its containers
+ * @param name unique among the cluster's services, such as {@code demo_web}
+ * @param labels the labels of the service, not of its containers
  * @param networks sorted by network name
  * @param ports sorted
- * @param forceUpdate a counter; a new value replaces all tasks
- * @param preDeploy a command that runs once, in a container like the service's new ones, before a deploy that replaces tasks changes
- *     anything; empty for none
- * @param schedule when its tasks run; empty for always, or for a job once
+ * @param forceUpdate a counter; changing it replaces all tasks
+ * @param preDeploy a command that runs once, in a container with the new spec, before a deploy that replaces tasks
+ *     changes anything; empty for none
+ * @param schedule when its tasks run; empty to run continuously or, for a job, once
  */
 public record ServiceSpec(
         String name,
@@ -41,7 +41,7 @@ public record ServiceSpec(
             on = Immutable.sorted((Map<String, Condition>) on);
         }
 
-        /** What "up" means. */
+        /** The state that a dependency must reach. */
         public enum Condition {
             STARTED,
             HEALTHY,
@@ -51,7 +51,7 @@ public record ServiceSpec(
 
     public ServiceSpec {
         if (name.isEmpty()) {
-            throw new IllegalArgumentException("a service has a name");
+            throw new IllegalArgumentException("a service must have a name");
         }
         labels = Immutable.sorted((Map<String, String>) labels);
         networks = List.copyOf(networks);
@@ -59,7 +59,7 @@ public record ServiceSpec(
         preDeploy = List.copyOf(preDeploy);
     }
 
-    /** One that needs nothing before a deploy. */
+    /** Creates a spec without a pre-deploy command or a schedule. */
     public ServiceSpec(
             String name,
             SortedMap<String, String> labels,
@@ -97,9 +97,9 @@ public record ServiceSpec(
     }
 
     /**
-     * Whether tasks of the other spec can stay under this one, as far as they do not have to move: what differs is not
-     * what their containers are made of. Docker also replaces tasks for another restart policy, ingress port or
-     * endpoint mode. Here those live in the managers and in the nodes' load balancers, and change in place.
+     * Whether tasks of the other spec can be kept under this spec, placement aside, because no difference affects their
+     * containers. Docker also replaces tasks when the restart policy, an ingress port or the endpoint mode changes.
+     * stackctl implements those in the managers and the nodes' load balancers, so they change in place.
      */
     public boolean keepsTasksOf(ServiceSpec other) {
         return container.equals(other.container)
@@ -110,12 +110,12 @@ public record ServiceSpec(
                 && forceUpdate == other.forceUpdate;
     }
 
-    /** Two tasks of a slot with a lease are never there at one time, whatever the rollout says. */
+    /** The effective update order. A lease forces stop-first, because two tasks of a slot must never overlap. */
     public Rollout.Order order(Rollout rollout) {
         return pace.lease().isPresent() ? Rollout.Order.STOP_FIRST : rollout.order();
     }
 
-    /** The ports that the containers themselves publish. */
+    /** The host-mode ports, which the containers publish themselves. */
     private List<PortSpec> hostPorts() {
         return ports.stream()
                 .filter(port -> port.mode() == PortSpec.PublishMode.HOST)

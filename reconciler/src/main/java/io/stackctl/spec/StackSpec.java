@@ -3,9 +3,9 @@ package io.stackctl.spec;
 import java.util.List;
 
 /**
- * A whole stack as the user's files describe it, ready to be planned. Lists are sorted by name.
+ * A whole stack as its compose files describe it, ready to be planned. Lists are sorted by name.
  *
- * @param externalNetworks names of networks that must exist already; likewise secrets and configs
+ * @param externalNetworks the names of networks that must already exist; likewise for secrets and configs
  */
 public record StackSpec(
         String name,
@@ -31,7 +31,7 @@ public record StackSpec(
                 name, other, networks, secrets, configs, externalNetworks, externalSecrets, externalConfigs);
     }
 
-    /** With other secrets and configs of its own. */
+    /** Returns a copy with different stack-owned secrets and configs. */
     public StackSpec withContents(List<SecretSpec> otherSecrets, List<ConfigSpec> otherConfigs) {
         return new StackSpec(
                 name,

@@ -2,16 +2,16 @@ package io.stackctl.spec;
 
 import java.util.Optional;
 
-/** An IPv4 network, such as {@code 10.0.1.0/24}. The base has no bit set beyond the prefix. */
+/** An IPv4 subnet, such as {@code 10.0.1.0/24}. The base address has no host bits set. */
 public record Subnet(Ipv4Address base, int prefix) implements Comparable<Subnet> {
     public Subnet {
         if (prefix < 0 || prefix > 32) {
-            throw new IllegalArgumentException("a prefix lies between 0 and 32: " + prefix);
+            throw new IllegalArgumentException("a prefix length must be between 0 and 32: " + prefix);
         }
         base = new Ipv4Address(base.bits() & mask(prefix));
     }
 
-    /** Reads {@code a.b.c.d/n}; host bits are dropped; anything else is empty. */
+    /** Parses {@code a.b.c.d/n} and clears the host bits. Returns empty if the text is invalid. */
     public static Optional<Subnet> parse(String text) {
         int slash = text.indexOf('/');
         if (slash < 0 || !text.substring(slash + 1).matches("[0-9]{1,2}")) {
@@ -28,7 +28,7 @@ public record Subnet(Ipv4Address base, int prefix) implements Comparable<Subnet>
         return prefix == 0 ? 0 : -1 << (32 - prefix);
     }
 
-    /** How many addresses the network spans, network and broadcast address included. */
+    /** The number of addresses, including the network and broadcast addresses. */
     public long size() {
         return 1L << (32 - prefix);
     }

@@ -1,4 +1,4 @@
-/** What a user asked for: total, validated, immutable specs. Depends on nothing. */
+/** The desired configuration: complete, validated, immutable specs. This package has no dependencies. */
 @NullMarked
 package io.stackctl.spec;
 

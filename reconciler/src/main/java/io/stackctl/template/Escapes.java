@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 
-/** Go's {@code html js urlquery}: text made fit for a place where some letters mean something. */
+/** Go's escaping functions: {@code html js urlquery}. */
 final class Escapes {
     private Escapes() {}
 

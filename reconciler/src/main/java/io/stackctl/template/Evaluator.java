@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Walks the nodes of a template over one value. */
+/** Executes a parsed template on one value. */
 final class Evaluator {
-    /** How a list of nodes came to its end. */
+    /** How the execution of a list of nodes ended. */
     private enum Flow {
         ON,
         BREAK,
@@ -30,7 +30,7 @@ final class Evaluator {
     private final boolean strict;
     private final Work work;
 
-    /** Of the action that is at work. */
+    /** The line of the action being executed. */
     private int line = 1;
 
     private Evaluator(Map<String, TemplateFunction> functions, Value data, boolean strict, Work work) {
@@ -136,7 +136,7 @@ final class Evaluator {
         }
     }
 
-    /** What a range goes over; elements of a list have no name. */
+    /** The elements that a range iterates over. List elements have no name. */
     private static List<Variable> elements(Value over) {
         return switch (over.present()) {
             case Value.Items(var items) ->
@@ -191,7 +191,7 @@ final class Evaluator {
             if (Functions.one("method", arguments) instanceof Value.Text(var text)) {
                 return method.apply(text);
             }
-            throw TemplateException.executing("a method takes a string");
+            throw TemplateException.executing("a method argument must be a string");
         }
         if (!arguments.isEmpty()) {
             throw TemplateException.executing("can't give argument to non-function of type " + first.kind());
@@ -224,7 +224,7 @@ final class Evaluator {
                                 : arguments.stream().map(Value::present).toList()));
     }
 
-    /** The parser lets known names through alone. */
+    /** The parser accepts only known function names. */
     private TemplateFunction function(String name) {
         return Objects.requireNonNull(functions.get(name));
     }
@@ -273,14 +273,13 @@ final class Evaluator {
         };
     }
 
-    /** Empty, if such an object may have the field. */
+    /** Returns the zero value if the object's type has the field, and fails otherwise. */
     private Value absent(Value of, Set<String> present, Shape.Struct shape, String name) {
         Shape field = shape.fields().get(name);
         if (field == null) {
             var known = new LinkedHashSet<>(shape.fields().keySet());
             known.addAll(present);
-            throw TemplateException.executing("can't evaluate field " + name + "; there are "
-                    + String.join(", ", known.stream().map(each -> "." + each).toList()));
+            throw TemplateException.executing("can't evaluate field " + name + "; available fields: " + String.join(", ", known.stream().map(each -> "." + each).toList()));
         }
         return field instanceof Shape.Alias(var other) ? field(of, other) : field.absent();
     }

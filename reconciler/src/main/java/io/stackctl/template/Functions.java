@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What a template may call: Go's own functions and docker's. {@code and} and {@code or} are the evaluator's. */
+/**
+ * The functions that templates can call: Go's built-in functions and Docker's additions. The evaluator short-circuits
+ * {@code and} and {@code or}.
+ */
 final class Functions {
     static final Map<String, TemplateFunction> OF_GO = ofGo();
     static final Map<String, TemplateFunction> OF_ROWS = ofRows();
@@ -15,7 +18,7 @@ final class Functions {
 
     private Functions() {}
 
-    /** Those of every template. */
+    /** The functions available to every template. */
     private static Map<String, TemplateFunction> ofGo() {
         var all = new LinkedHashMap<String, TemplateFunction>();
         all.put("and", arguments -> arguments.getLast());
@@ -55,7 +58,7 @@ final class Functions {
         return Collections.unmodifiableMap(all);
     }
 
-    /** A header goes through a table's template like a row, but keeps its letters. */
+    /** Table headers go through the row template, but functions must not change their text. */
     private static Map<String, TemplateFunction> ofHeaders() {
         var all = new LinkedHashMap<>(OF_ROWS);
         for (String name : List.of("json", "title", "lower", "upper", "truncate")) {
@@ -124,7 +127,7 @@ final class Functions {
                         : "cannot index with type " + value.kind());
     }
 
-    /** Blanks stand only between two values neither of which is a text, as in Go. */
+    /** As in Go, a space is added between two operands only if neither is a string. */
     private static String print(List<Value> arguments) {
         var text = new StringBuilder();
         for (int i = 0; i < arguments.size(); i++) {

@@ -2,14 +2,17 @@ package io.stackctl.template;
 
 import java.math.BigDecimal;
 
-/** Decimal numbers as Go prints them. */
+/** Formats floating-point numbers as Go does. */
 final class GoNumber {
     private static final double PLAIN_BELOW = 1e21;
     private static final double PLAIN_FROM = 1e-4;
 
     private GoNumber() {}
 
-    /** The shortest text that reads back as the same number; plain digits unless it is very large or small. */
+    /**
+     * Returns the shortest text that parses back to the same number. Uses an exponent only for very large or very small
+     * numbers.
+     */
     static String text(double number) {
         double size = Math.abs(number);
         if (size == 0 || (size >= PLAIN_FROM && size < PLAIN_BELOW)) {

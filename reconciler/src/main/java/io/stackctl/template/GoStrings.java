@@ -1,13 +1,13 @@
 package io.stackctl.template;
 
-/** Go's quoted strings, both ways. */
+/** Quotes and unquotes Go string literals. */
 final class GoStrings {
     private static final int FIRST_PRINTABLE = 0x20;
     private static final int DELETE = 0x7f;
 
     private GoStrings() {}
 
-    /** The text of what stands between two quotes. */
+    /** Unescapes the text between the quotes. */
     static String unquote(String inner, int line) {
         var text = new StringBuilder();
         int at = 0;

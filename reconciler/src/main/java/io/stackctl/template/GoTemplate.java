@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A template in the syntax of Go's {@code text/template}, with the functions that docker adds. */
+/** A template in the syntax of Go's {@code text/template}, with the functions that Docker adds. */
 public final class GoTemplate {
-    /** What the template of a config or secret may call besides Go's own functions. */
+    /** The additional functions available to the templates of configs and secrets. */
     private static final List<String> OF_FILES = List.of("config", "env", "join", "secret");
 
     private final List<Node> nodes;
@@ -19,18 +19,18 @@ public final class GoTemplate {
     }
 
     /**
-     * Reads a template of {@code --format}.
+     * Parses a {@code --format} template.
      *
-     * @throws TemplateException if the text is none
+     * @throws TemplateException if the text is not a valid template
      */
     public static GoTemplate parse(String text) {
         return new GoTemplate(Parser.parse(text, Functions.OF_ROWS.keySet()), Functions.OF_ROWS);
     }
 
     /**
-     * Reads a template that knows Go's own functions and these.
+     * Parses a template that can call Go's built-in functions and the given functions.
      *
-     * @throws TemplateException if the text is none
+     * @throws TemplateException if the text is not a valid template
      */
     public static GoTemplate parse(String text, Map<String, TemplateFunction> more) {
         var functions = new LinkedHashMap<>(Functions.OF_GO);
@@ -38,7 +38,7 @@ public final class GoTemplate {
         return new GoTemplate(Parser.parse(text, functions.keySet()), functions);
     }
 
-    /** Why the text cannot be the template of a config or secret; empty if it can. */
+    /** Returns the parse error if the text is not a valid config or secret template. */
     public static Optional<TemplateException> mistakeInFile(String text) {
         var functions = new LinkedHashMap<String, TemplateFunction>();
         OF_FILES.forEach(name -> functions.put(name, _ -> Value.nothing()));
@@ -51,25 +51,25 @@ public final class GoTemplate {
     }
 
     /**
-     * What the template makes of {@code data}.
+     * Executes the template on {@code data}.
      *
-     * @throws TemplateException if it asks for what {@code data} does not have
+     * @throws TemplateException if it references something that {@code data} does not have
      */
     public String apply(Value data) {
         return Evaluator.run(nodes, functions, data);
     }
 
-    /** The same for a table's headers, whose letters the functions leave as they are. */
+    /** Executes the template on a table's headers, whose text the functions leave unchanged. */
     public String applyToHeaders(Value headers) {
         return Evaluator.run(nodes, Functions.OF_HEADERS, headers);
     }
 
     /**
-     * What the template makes of {@code data}, for a template that may be anybody's: a key that is missing is a mistake too,
-     * and the mistake tells its line.
+     * Executes an untrusted template on {@code data}. A missing key is also an error, and errors include the line
+     * number.
      *
-     * @param work characters made and steps taken before it is given up
-     * @throws TemplateException if it asks for what is not there, or for too much
+     * @param work the maximum number of characters produced and steps taken
+     * @throws TemplateException if it references something that does not exist, or exceeds the limit
      */
     public String applyStrictly(Value data, long work) {
         return Evaluator.runStrictly(nodes, functions, data, new Work(work));

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/** Writes values as JSON, without a library: starting one takes longer than most commands do. */
+/** Writes values as JSON. Avoids a library, whose initialization would take longer than most commands. */
 public final class Json {
     private static final int FIRST_PRINTABLE = 0x20;
     private static final char LINE_SEPARATOR = '\u2028';
@@ -17,12 +17,12 @@ public final class Json {
         this.indent = indent;
     }
 
-    /** On one line, without blanks. */
+    /** Writes a single line without whitespace. */
     public static String compact(Value value) {
         return write("", value);
     }
 
-    /** Over several lines, as docker's {@code inspect} prints it. */
+    /** Writes indented JSON, as Docker's {@code inspect} does. */
     public static String indented(Value value) {
         return write("    ", value);
     }

@@ -4,7 +4,7 @@ import io.stackctl.template.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts a template into tokens. Trim markers and comments are dealt with here. */
+/** Splits a template into tokens, and handles trim markers and comments. */
 final class Lexer {
     private static final String OPEN = "{{";
     private static final String CLOSE = "}}";
@@ -154,7 +154,7 @@ final class Lexer {
         at += 2;
     }
 
-    /** A field's text comes without its dot, a variable's without its dollar. */
+    /** The token text excludes a field's leading dot and a variable's dollar sign. */
     private void word(Kind kind, int from, boolean spaced) {
         int end = from;
         while (end < source.length() && (letter(source.charAt(end)) || Character.isDigit(source.charAt(end)))) {

@@ -2,7 +2,7 @@ package io.stackctl.template;
 
 import java.util.List;
 
-/** A parsed piece of a template. */
+/** A node of a template's syntax tree. */
 sealed interface Node {
     record Text(String text) implements Node {}
 
@@ -19,27 +19,27 @@ sealed interface Node {
     record Continue() implements Node {}
 
     /**
-     * Commands, each of which gets the value of the one before as its last argument.
+     * A sequence of commands, each of which gets the previous command's value as its last argument.
      *
-     * @param line of its beginning, counted from 1
-     * @param variables that take the value; two only in a range, for index and element
-     * @param declares whether the variables are new
+     * @param line the line on which it starts, counted from 1
+     * @param variables the variables that receive the value; two only in a range, for index and element
+     * @param declares whether the variables are declared here
      */
     record Pipeline(int line, List<String> variables, boolean declares, List<Command> commands) {}
 
-    /** A function or method and its arguments, or one operand alone. */
+    /** A function or method call with its arguments, or a single operand. */
     record Command(List<Operand> operands) {}
 
-    /** Something that has a value. */
+    /** An expression that yields a value. */
     sealed interface Operand {
         record Literal(Value value) implements Operand {}
 
         record Function(String name) implements Operand {}
 
-        /** {@code .A.B}; no names: the dot itself. */
+        /** {@code .A.B}. Without names, it is the dot itself. */
         record Dot(List<String> names) implements Operand {}
 
-        /** {@code $x.A}; the empty name is {@code $}, the value that the template was given. */
+        /** {@code $x.A}. The empty name is {@code $}, the template's input. */
         record Variable(String name, List<String> names) implements Operand {}
 
         /** {@code (pipeline).A}. */

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Makes nodes of tokens. */
+/** Parses tokens into a syntax tree. */
 final class Parser {
     private static final int MAX_DEPTH = 100;
 
@@ -23,7 +23,11 @@ final class Parser {
         this.functions = functions;
     }
 
-    /** @param functions names that may be called */
+    /**
+     * Parses a template.
+     *
+     * @param functions the names of the functions that may be called
+     */
     static List<Node> parse(String source, Set<String> functions) {
         var parser = new Parser(Lexer.tokens(source), functions);
         var nodes = parser.nodes();
@@ -34,7 +38,7 @@ final class Parser {
         return nodes;
     }
 
-    /** Up to {@code end}, {@code else} or the end of the template; that action stays unread. */
+    /** Parses nodes up to {@code end}, {@code else} or the end of the template, without consuming that action. */
     private List<Node> nodes() {
         if (++depth > MAX_DEPTH) {
             throw TemplateException.parsing(peek().line(), "max template nesting depth exceeded");
@@ -138,7 +142,7 @@ final class Parser {
         expect(Kind.CLOSE, "end");
     }
 
-    /** Steps over the opening of {@code end} or {@code else}. */
+    /** Consumes the opening delimiter of {@code end} or {@code else}. */
     private void keyword(String word) {
         if (!next().is(Kind.OPEN)) {
             throw TemplateException.parsing(peek().line(), "unexpected EOF in " + word);

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Go's {@code printf} for the verbs that make sense here: {@code %s %v %q %d %x %t %f %c %%}. */
+/** Go's {@code printf}, limited to these verbs: {@code %s %v %q %d %x %t %f %c %%}. */
 final class Printf {
     static final int MAX_WIDTH = 10_000;
 
-    /** Each verb may be wide, so a short format can make a long text. */
+    /** Limits the output, because a short format with wide verbs can produce a very long text. */
     private static final int MAX_LENGTH = 16 << 20;
 
     private static final Pattern VERB = Pattern.compile("%([-+ 0#]*)(\\d{1,5})?(?:\\.(\\d{0,5}))?([a-zA-Z%])");
@@ -34,7 +34,7 @@ final class Printf {
                 used++;
             }
             if (out.length() > MAX_LENGTH) {
-                throw Functions.wrong("printf", "the text is too long");
+                throw Functions.wrong("printf", "the output is too long");
             }
         }
         out.append(format.substring(from));

@@ -6,8 +6,8 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a kind of object may have, whether one has it or not. A template that asks for what is not there gets an empty
- * value of the right type, as from Go's types; one that asks for what no such object has is wrong.
+ * The type of a value, including the fields that an instance may omit. As in Go, a template gets the zero value for an
+ * omitted field, and an error for a field that the type does not have.
  */
 public sealed interface Shape {
     /** A single value. */
@@ -20,13 +20,13 @@ public sealed interface Shape {
 
     record Items(Shape element) implements Shape {}
 
-    /** Another name for a field, which only templates know: Go's, where JSON has its own. */
+    /** An alternative field name that only templates accept: the Go name, where it differs from the JSON name. */
     record Alias(String field) implements Shape {}
 
-    /** Texts under names that the user chose. */
+    /** A map from user-defined keys to strings. */
     record Dictionary() implements Shape {}
 
-    /** Named fields. Each method gives a shape with more of them. */
+    /** A type with named fields. Each method returns a shape with additional fields. */
     record Struct(SequencedMap<String, Shape> fields) implements Shape {
         public static final Struct EMPTY = new Struct(new LinkedHashMap<>());
 
@@ -50,7 +50,7 @@ public sealed interface Shape {
             return with(Scalar.FLAG, names);
         }
 
-        /** Lists of texts. */
+        /** Adds fields that are lists of strings. */
         public Struct lists(String... names) {
             return with(new Items(Scalar.TEXT), names);
         }
@@ -71,7 +71,7 @@ public sealed interface Shape {
             return new Struct(more);
         }
 
-        /** The same object, which now knows what else it might have. */
+        /** Returns the object annotated with this shape. */
         public Value.Struct of(Value.Struct object) {
             var dressed = new LinkedHashMap<String, Value>();
             object.fields().forEach((name, value) -> dressed.put(name, dressed(fields.get(name), value)));
@@ -90,7 +90,7 @@ public sealed interface Shape {
         return value;
     }
 
-    /** What a template gets where there is none. */
+    /** The value that a template gets for an omitted field. */
     default Value absent() {
         return switch (this) {
             case Scalar.TEXT -> Value.of("");

@@ -3,8 +3,8 @@ package io.stackctl.template;
 import java.io.Serial;
 
 /**
- * The user's template is wrong: it does not parse, or asks for something that is not there. The message may name what stands
- * in the template's actions, but never a value, which may be secret.
+ * An error in a user's template: it does not parse, or it references something that does not exist. The message may
+ * quote the template's actions, but never a value, which may be secret.
  */
 public final class TemplateException extends RuntimeException {
     @Serial
@@ -26,7 +26,7 @@ public final class TemplateException extends RuntimeException {
                 "template parsing error: template: :" + line + ": " + message, message, line, true);
     }
 
-    /** For functions of one's own, too. */
+    /** Creates an execution error. Custom template functions can also use it. */
     public static TemplateException executing(String message) {
         return new TemplateException("template: " + message, message, 0, false);
     }
@@ -35,17 +35,17 @@ public final class TemplateException extends RuntimeException {
         return line > 0 ? this : new TemplateException("template: :" + place + ": " + reason, reason, place, false);
     }
 
-    /** What is wrong, without the place. */
+    /** The error message without the location. */
     public String reason() {
         return reason;
     }
 
-    /** The same for a template that is a secret itself: what does not parse is not quoted. */
+    /** The error message for a template that is itself a secret. Text that fails to parse is not quoted. */
     public String reasonOfSecret() {
-        return parsing ? "this is no template" : reason;
+        return parsing ? "invalid template syntax" : reason;
     }
 
-    /** Counted from 1; 0 where it is not known. */
+    /** The line number, counted from 1; 0 if unknown. */
     public int line() {
         return line;
     }

@@ -2,8 +2,8 @@ package io.stackctl.template;
 
 import java.util.List;
 
-/** Something that a template may call by name. */
+/** A function that a template can call by name. */
 public interface TemplateFunction {
-    /** The value for these arguments, or a {@link TemplateException} that says what is wrong with them. */
+    /** Returns the result, or throws a {@link TemplateException} if the arguments are invalid. */
     Value call(List<Value> arguments);
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 public final class TerminalText {
     private static final char ESCAPE = 0x1b;
 
-    /** Select Graphic Rendition: sets colours and text attributes, and nothing else. */
+    /** Select Graphic Rendition: sets only colors and text attributes. */
     private static final Pattern COLOUR = Pattern.compile("\\x1b\\[[0-9;:]{0,64}m");
 
     private TerminalText() {}
@@ -19,7 +19,7 @@ public final class TerminalText {
         return escapeCommands(escapeControls(text, false));
     }
 
-    /** Like {@link #escape}, but keeps sequences that only set colours. */
+    /** Like {@link #escape}, but keeps sequences that only set colors. */
     public static String escapeKeepingColours(String text) {
         return escapeCommands(escapeControls(text, true));
     }
@@ -100,7 +100,7 @@ public final class TerminalText {
         return true;
     }
 
-    /** Tells a command from an IPv6 address such as {@code ::1}. */
+    /** Distinguishes a command from an IPv6 address such as {@code ::1}. */
     private static boolean isClosedOnItsLine(String text, int from) {
         for (int i = from; i < text.length() && !isLineBreak(text.charAt(i)); i++) {
             if (text.startsWith("::", i)) {

@@ -1,13 +1,13 @@
 package io.stackctl.template;
 
 /**
- * A piece of a template.
+ * A lexical token of a template.
  *
- * @param spaced whether white space comes before it, which tells {@code .A.B} from {@code .A .B}
+ * @param spaced whether whitespace precedes it, which distinguishes {@code .A.B} from {@code .A .B}
  * @param line counted from 1
  */
 record Token(Kind kind, String text, boolean spaced, int line) {
-    /** What a token is; TEXT is all between two actions. */
+    /** The token types. TEXT is everything between two actions. */
     enum Kind {
         TEXT,
         OPEN,

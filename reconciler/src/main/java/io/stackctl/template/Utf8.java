@@ -2,7 +2,7 @@ package io.stackctl.template;
 
 import java.util.stream.IntStream;
 
-/** Text as Go sees it: bytes. */
+/** Encodes text as UTF-8, because Go strings are byte sequences. */
 final class Utf8 {
     private static final int MORE = 0x80;
     private static final int SIX_BITS = 0x3F;
@@ -13,7 +13,7 @@ final class Utf8 {
         return bytes(text).length;
     }
 
-    /** Each from 0 to 255. */
+    /** Returns the bytes as unsigned values. */
     static int[] bytes(String text) {
         return text.codePoints()
                 .flatMap(point -> {

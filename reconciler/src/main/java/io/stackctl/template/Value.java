@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.Function;
 
-/** A tree of values as the tool prints it: through a template, as JSON or as YAML. */
+/** A tree of values that the CLI prints through a template, as JSON or as YAML. */
 public sealed interface Value {
     record Text(String text) implements Value {}
 
@@ -24,9 +24,9 @@ public sealed interface Value {
     }
 
     /**
-     * Named fields in their order. A template that asks for another field is wrong.
+     * Ordered, named fields. Referencing an unknown field in a template is an error.
      *
-     * @param shape which fields it might have besides; they are no part of JSON or YAML
+     * @param shape the fields that it may omit; omitted fields do not appear in JSON or YAML
      */
     record Struct(SequencedMap<String, Value> fields, Shape.Struct shape) implements Value {
         public Struct {
@@ -38,17 +38,17 @@ public sealed interface Value {
         }
     }
 
-    /** Names that the user chose, such as labels. A template that asks for another gets {@code <no value>}. */
+    /** A map with user-defined keys, such as labels. A template gets {@code <no value>} for a missing key. */
     record Dictionary(SequencedMap<String, Value> entries) implements Value {
         public Dictionary {
             entries = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(entries));
         }
     }
 
-    /** A field that takes one argument, such as {@code .Label "tier"}. It is no part of JSON or YAML. */
+    /** A field that takes one argument, such as {@code .Label "tier"}. It does not appear in JSON or YAML. */
     record Method(Function<String, Value> call) implements Value {}
 
-    /** A field that an object of its kind may have and this one has not; never a single value, which is just empty. */
+    /** An omitted list, map or struct field. An omitted scalar is represented by its zero value instead. */
     record Absent(Shape shape) implements Value {}
 
     record Nothing() implements Value {}
@@ -73,14 +73,14 @@ public sealed interface Value {
         return new Items(texts.stream().map(Value::of).toList());
     }
 
-    /** In the order of the map. */
+    /** Keeps the map's iteration order. */
     static Value of(Map<String, String> texts) {
         var entries = new LinkedHashMap<String, Value>();
         texts.forEach((name, text) -> entries.put(name, of(text)));
         return new Dictionary(entries);
     }
 
-    /** What {@code if} makes of it: empty and zero are false. */
+    /** The value as a condition: empty and zero values are false. */
     default boolean truth() {
         return switch (this) {
             case Text(var text) -> !text.isEmpty();
@@ -94,7 +94,7 @@ public sealed interface Value {
         };
     }
 
-    /** The same, with an empty list or dictionary for one that is absent: only JSON tells them apart. */
+    /** Replaces an absent list or dictionary with an empty one. Only JSON distinguishes them. */
     default Value present() {
         return switch (this) {
             case Absent(Shape.Items _) -> new Items(List.of());
@@ -133,7 +133,7 @@ public sealed interface Value {
         };
     }
 
-    /** What Go calls its type; messages tell this and not the value, which may be secret. */
+    /** The Go type name. Error messages use it instead of the value, which may be secret. */
     default String kind() {
         return switch (this) {
             case Text _ -> "string";

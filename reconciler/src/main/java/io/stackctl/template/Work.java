@@ -1,8 +1,8 @@
 package io.stackctl.template;
 
-/** What a template may cost: characters that it writes or makes, and steps. It bounds time and memory alike. */
+/** A template's execution budget, counted in characters produced and steps taken. It bounds both time and memory. */
 final class Work {
-    /** A list of texts takes so many times the memory of its letters. */
+    /** The cost of a list element, which uses far more memory than a character. */
     private static final int PER_ITEM = 32;
 
     private long left;
@@ -14,11 +14,11 @@ final class Work {
     void spend(long units) {
         left -= units;
         if (left < 0) {
-            throw TemplateException.executing("it makes more text, or takes more steps, than a template may");
+            throw TemplateException.executing("the template exceeds the limit on output size or execution steps");
         }
     }
 
-    /** For a value that was made, or that something is made of. */
+    /** Charges for a value that was produced or used as an input. */
     Value spend(Value made) {
         spend(
                 switch (made) {

@@ -1,7 +1,8 @@
 /**
- * Go's text templates: those of {@code --format}, and those that configs, secrets and services hold. The entry point is
- * {@link io.stackctl.template.GoTemplate}; {@link io.stackctl.template.Value} is what templates, JSON and YAML print. The
- * package is in this module because the tool and the daemon both need it, and neither may depend on the other.
+ * An implementation of Go's text templates, used for {@code --format} and for templates in configs, secrets and
+ * services. The entry point is {@link io.stackctl.template.GoTemplate}. {@link io.stackctl.template.Value} is the data
+ * model for template, JSON and YAML output. The package is in this module because both the CLI and the daemon need it,
+ * and neither may depend on the other.
  */
 @NullMarked
 package io.stackctl.template;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What changed in a list of addresses that is in ascending order. */
+/** The difference between two sorted lists of addresses. */
 public record AddressChange(SortedSet<Ipv4Address> added, SortedSet<Ipv4Address> gone) {
     public AddressChange {
         added = Immutable.sorted((Collection<Ipv4Address>) added);

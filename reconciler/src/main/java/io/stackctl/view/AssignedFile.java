@@ -3,9 +3,9 @@ package io.stackctl.view;
 import io.stackctl.spec.FileReference;
 
 /**
- * A secret or config as a file of a task.
+ * A secret or config that is mounted as a file in a task.
  *
- * @param content which stored content it holds
+ * @param content identifies the stored content
  */
 public record AssignedFile(ContentKey content, FileReference reference) {
     /** Which kind of object the content belongs to. */
@@ -14,7 +14,7 @@ public record AssignedFile(ContentKey content, FileReference reference) {
         CONFIG
     }
 
-    /** Finds one stored content: the kind, and the id of the secret or config. */
+    /** Identifies stored content by its kind and the ID of the secret or config. */
     public record ContentKey(Kind kind, String id) implements Comparable<ContentKey> {
         @Override
         public int compareTo(ContentKey other) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What a node is told of one task, and of one network. */
+/** Builds the task and network assignments that are sent to nodes. */
 final class Assignments {
     private Assignments() {}
 
@@ -37,7 +37,7 @@ final class Assignments {
                 task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), files);
     }
 
-    /** Empty until the allocator gave the network a subnet, and this node a gateway. */
+    /** Returns empty until the network has a subnet and this node has a gateway on it. */
     static Optional<NetworkAssignment> of(ClusterState state, NetworkId id, NodeId node) {
         return state.networks()
                 .get(id)
@@ -53,7 +53,7 @@ final class Assignments {
                         network.ipv6()));
     }
 
-    /** A node that cannot encrypt, or is too old to know that it should, has an encrypted network for itself. */
+    /** A node that cannot encrypt, or is too old to know about encryption, gets no tunnel for an encrypted network. */
     private static Optional<Tunnel> tunnel(ClusterState state, Network network, NodeId node) {
         return Endpoints.address(state, node)
                 .flatMap(_ -> network.vxlan())
@@ -91,8 +91,9 @@ final class Assignments {
     }
 
     /**
-     * A stack that is deployed while its predecessor is being removed has contents of the same name and version. Each task must get its own stack's,
-     * because the others disappear: so those that existed when the task was created come first, the newest of them before the others.
+     * A stack that is deployed while its predecessor is being removed has secrets and configs with the same names and
+     * versions. Each task must use those of its own stack, because the others will be deleted. Objects that existed
+     * when the task was created therefore sort first, newest first.
      */
     private static <T> List<T> newestFor(Task task, Stream<T> named, Function<T, Instant> createdAt) {
         return named.sorted(

@@ -7,13 +7,13 @@ import io.stackctl.cluster.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** The containers on networks of the cluster that are no tasks. */
+/** The standalone containers that are attached to cluster networks. */
 final class AttachedContainers {
     private AttachedContainers() {}
 
     /**
-     * Those of a node that others may know: not of one that is lost, and none with an address that was not the engine's to give, for a task may
-     * have it.
+     * The node's containers that are advertised to other nodes. Excludes containers on a lost node, and containers with
+     * an address outside the engine's range, which a task may be using.
      */
     static List<AttachedContainer> of(ClusterState state, NodeId id) {
         return state.nodes()

@@ -3,13 +3,14 @@ package io.stackctl.view;
 import java.util.List;
 
 /**
- * What is the same in the pictures of all nodes that have a network. Made once, however many they are.
+ * The part of the desired node state that all nodes on a network share. Computed once, regardless of the number of
+ * nodes.
  *
- * @param zones the names of each network
- * @param frontends of all services, in the order in which nodes are told them
- * @param endpoints behind which node the address of each task is
- * @param nodes the ways between nodes
- * @param services the tasks behind the services' own addresses
+ * @param zones the DNS zone of each network
+ * @param frontends the published ports of all services, in the order in which they are sent to nodes
+ * @param endpoints the node that hosts each task address
+ * @param nodes the network paths between nodes
+ * @param services the tasks behind each virtual IP
  */
 public record Common(
         Zones zones, List<Frontend> frontends, Endpoints endpoints, TransitNodes nodes, ServiceAddresses services) {

@@ -3,11 +3,11 @@ package io.stackctl.view;
 import java.util.function.BiFunction;
 
 /**
- * Compares what the pictures of many nodes share. Whoever tells many nodes of one change remembers what came of it: else each of them would
- * cost as much as its network is large.
+ * Computes differences between values that many nodes' desired states share. A caller that sends one change to many
+ * nodes should cache the results; otherwise the cost per node grows with the size of its networks.
  */
 public interface Comparisons {
-    /** Remembers nothing. */
+    /** Caches nothing. */
     Comparisons ANEW = new Comparisons() {
         @Override
         public <T, D> D between(T before, T after, BiFunction<T, T, D> difference) {
@@ -15,6 +15,6 @@ public interface Comparisons {
         }
     };
 
-    /** {@code difference}: a constant, of immutable values alone. */
+    /** {@code difference} must be a constant function that depends only on its immutable arguments. */
     <T, D> D between(T before, T after, BiFunction<T, T, D> difference);
 }

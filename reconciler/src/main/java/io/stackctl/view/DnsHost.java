@@ -25,7 +25,10 @@ public record DnsHost(
         aliases = List.copyOf(aliases);
     }
 
-    /** In order of preference: a name that several containers share resolves to those in the first state that any of them has. */
+    /**
+     * In order of preference: a name that several containers share resolves to the containers in the most preferred
+     * state.
+     */
     public enum State {
         SERVING,
         /** Its process runs, but it is not in the load balancers yet. */

@@ -32,7 +32,7 @@ final class DnsHosts {
         this.zones = zones;
     }
 
-    /** Replaces all hosts by those of the state. */
+    /** Rebuilds all hosts from the state. */
     static Zones of(Zones zones, ClusterState state) {
         var hosts = new DnsHosts(zones);
         zones.byNetwork().keys().forEach(network -> hosts.changed.put(network, Table.empty()));
@@ -47,9 +47,9 @@ final class DnsHosts {
     /**
      * Updates the hosts after a transaction.
      *
-     * @param tasks those that changed, or whose node did
-     * @param services those that changed
-     * @param joined networks on which containers that are not tasks changed
+     * @param tasks the tasks that changed, or whose node changed
+     * @param services the services that changed
+     * @param joined the networks whose standalone containers changed
      */
     static Zones next(
             Zones zones,
@@ -81,7 +81,10 @@ final class DnsHosts {
         return zones.withHosts(hosts.changed);
     }
 
-    /** Those by which starting tasks can be reached: with {@code x-park}, clients wait for a healthy task instead. */
+    /**
+     * The virtual IPs through which starting tasks can be reached. With {@code x-park} there are none, because clients
+     * wait for a healthy task instead.
+     */
     private static SortedMap<NetworkId, Ipv4Address> virtualIps(ClusterState state, ServiceId id) {
         return state.services()
                 .get(id)

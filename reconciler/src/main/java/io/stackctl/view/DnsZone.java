@@ -10,16 +10,17 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The names of one network.
+ * The DNS records of one network.
  *
- * @param names lower-case name to the addresses behind it, in ascending order: of the serving tasks, or of those that start
- *     while none serves; a service without either keeps its names, with no address. On nodes that know the services' own
- *     addresses, a service's name leads to that, and only {@code tasks.NAME} to the tasks. Where several stacks share the
- *     network, each name is there once more for each stack that has it ({@link #ofStack}): its tasks mean their own
+ * @param names maps each lower-case name to sorted addresses: those of the serving tasks or, if none is serving, of the
+ *     starting tasks. A service with neither keeps its names, with no addresses. On nodes that support virtual IPs, a
+ *     service name resolves to the virtual IP and only {@code tasks.NAME} resolves to the tasks. If several stacks
+ *     share the network, each name also has an entry per stack ({@link #ofStack}), so that tasks resolve it within
+ *     their own stack
  * @param hosts the containers on the network, by address; empty from managers before log format 6
  */
 public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Address, DnsHost> hosts) {
-    /** Between a name and its stack: neither can hold it. */
+    /** Separates a name from its stack. Neither can contain it. */
     private static final String OF = "/";
 
     public DnsZone {
@@ -31,18 +32,18 @@ public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Addr
         this(names, Table.empty());
     }
 
-    /** How a name is there for one stack alone. */
+    /** The key of a name that is scoped to one stack. */
     public static String ofStack(String name, String stack) {
         return name + OF + stack.toLowerCase(Locale.ROOT);
     }
 
-    /** The name without its stack, if it has one. */
+    /** Strips the stack, if any, from a name. */
     public static String name(String ofStack) {
         int end = ofStack.indexOf(OF);
         return end < 0 ? ofStack : ofStack.substring(0, end);
     }
 
-    /** The stack of a name that is there for one alone. */
+    /** The stack of a stack-scoped name. */
     public static Optional<String> stack(String ofStack) {
         int end = ofStack.indexOf(OF);
         return end < 0 ? Optional.empty() : Optional.of(ofStack.substring(end + OF.length()));

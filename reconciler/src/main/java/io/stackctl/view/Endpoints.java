@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Behind which node each address of a task is, by network, and those of {@link NodeBridges}. Addresses of tasks that have ended are not there:
- * another task may have them soon.
+ * Maps the addresses of tasks and of {@link NodeBridges} to the nodes that host them, per network. Addresses of ended
+ * tasks are omitted because they may soon be reassigned.
  */
 public record Endpoints(Table<NetworkId, Table<Ipv4Address, String>> byNetwork) {
     public static final Endpoints NONE = new Endpoints(Table.empty());
@@ -34,7 +34,7 @@ public record Endpoints(Table<NetworkId, Table<Ipv4Address, String>> byNetwork) 
         return new Endpoints(next);
     }
 
-    /** {@code task}: as it was when it was put in. */
+    /** Pass the task as it was when it was added. */
     Endpoints without(Task task) {
         var next = byNetwork;
         if (task.alive() && task.node().isPresent()) {
@@ -65,7 +65,7 @@ public record Endpoints(Table<NetworkId, Table<Ipv4Address, String>> byNetwork) 
         return new Endpoints(next);
     }
 
-    /** {@code bridges}: as {@link NodeBridges} has them. */
+    /** {@code bridges} comes from {@link NodeBridges}. */
     Endpoints with(NetworkId network, SortedMap<Ipv4Address, String> bridges) {
         var known = byNetwork.get(network).orElse(Table.empty());
         for (var bridge : bridges.entrySet()) {
@@ -82,7 +82,7 @@ public record Endpoints(Table<NetworkId, Table<Ipv4Address, String>> byNetwork) 
         return new Endpoints(left.isEmpty() ? byNetwork.without(network) : byNetwork.with(network, left));
     }
 
-    /** Where the node takes packets for its containers; empty when it cannot. */
+    /** The address at which the node receives overlay traffic, or empty if it has none. */
     public static Optional<String> address(ClusterState state, NodeId node) {
         return state.nodes()
                 .get(node)

@@ -30,8 +30,8 @@ public final class FallbackAssignments {
     }
 
     /**
-     * Substitutes, the most complete first. Empty if the task must be withheld: no container may be created from a partial
-     * assignment.
+     * Returns substitute assignments, the most complete first. Empty if the task must be withheld: no container may be
+     * created from a partial assignment.
      *
      * @param previous the last assignment of the task that was computed or sent
      */

@@ -9,16 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One published port and the serving tasks behind it, in order of their keys.
+ * One published port and its serving tasks, in key order.
  *
- * @param hostAddress the only address to listen on; empty means all
- * @param leaving tasks that no node sends anything new to, but that take what others pass on: those that go, since other nodes may
- *     learn of that later, and those that come, before any other node knows them
- * @param transit the port of a node's address on the {@link Transit} where it takes what others pass on for this one; empty
- *     while the managers have given none
- * @param park how long to hold a new connection while there are no backends; empty means as long as the node does by itself
- * @param proxyProtocol whether each connection begins with a header that tells the client's address
- * @param alsoHeld where containers connect to the service itself: held as long, if the user said how long
+ * @param hostAddress the address to listen on; empty for all addresses
+ * @param leaving tasks that get no new connections locally but still accept forwarded connections: tasks that are
+ *     shutting down, which other nodes may learn about late, and tasks that are about to serve
+ * @param transit the port on a node's {@link Transit} address that accepts forwarded traffic for this port; empty until
+ *     the managers allocate it
+ * @param park how long to hold a new connection while there are no backends; empty for the node's default
+ * @param proxyProtocol whether each connection starts with a PROXY protocol header that carries the client's address
+ * @param alsoHeld the virtual IPs and port at which connections from containers are also held, if the user configured
+ *     {@code park}
  */
 public record Frontend(
         int port,
@@ -32,7 +33,7 @@ public record Frontend(
         Optional<Duration> park,
         boolean proxyProtocol,
         Optional<ServicePort> alsoHeld) {
-    /** A port of the service's own addresses. */
+    /** A port on the service's virtual IPs. */
     public record ServicePort(List<Ipv4Address> addresses, int number) {
         public ServicePort {
             addresses = List.copyOf(addresses);
@@ -40,9 +41,9 @@ public record Frontend(
     }
 
     /**
-     * Where a connection may go.
+     * A task that can receive connections.
      *
-     * @param node by which other nodes reach the task's node; empty when they cannot
+     * @param node the address at which other nodes reach the task's node; empty if they cannot
      */
     public record Backend(TaskKey task, Ipv4Address address, int port, Optional<Ipv4Address> node) {
         public Backend(TaskKey task, Ipv4Address address, int port) {
@@ -55,7 +56,7 @@ public record Frontend(
         leaving = List.copyOf(leaving);
     }
 
-    /** The same with other tasks that serve. */
+    /** Returns a copy with different serving tasks. */
     public Frontend with(List<Backend> serving) {
         return with(serving, leaving);
     }
@@ -75,7 +76,7 @@ public record Frontend(
                 alsoHeld);
     }
 
-    /** Without a word on how long connections are held. */
+    /** Creates a frontend with the default hold time for connections. */
     public Frontend(
             int port,
             PortSpec.Protocol protocol,
@@ -99,7 +100,7 @@ public record Frontend(
                 Optional.empty());
     }
 
-    /** The same with other tasks, as it is where no node passes anything on. */
+    /** Returns a copy with the given tasks and no forwarding between nodes. */
     public Frontend alone(List<Backend> serving) {
         return new Frontend(
                 port,

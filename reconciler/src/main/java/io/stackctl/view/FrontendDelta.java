@@ -16,18 +16,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What changed in the published ports: one task more or less is told alone, however many serve there.
+ * The changes to the published ports. An added or removed task is sent on its own, regardless of how many tasks serve
+ * the port.
  *
- * @param put those that are new
- * @param removed those that are gone
- * @param changed those with other tasks
+ * @param put the new frontends
+ * @param removed the removed frontends
+ * @param changed the frontends whose tasks changed
  */
 public record FrontendDelta(List<Frontend> put, SortedSet<Key> removed, SortedMap<Key, Tasks> changed) {
     public static final FrontendDelta NONE = new FrontendDelta(List.of(), new TreeSet<>(), Immutable.emptyMap());
 
     private static final Comparator<Frontend.Backend> BY_TASK = Comparator.comparing(Frontend.Backend::task);
 
-    /** No two published ports have the same. */
+    /** Uniquely identifies a published port. */
     public record Key(int port, PortSpec.Protocol protocol, Optional<String> hostAddress, ServiceId service)
             implements Comparable<Key> {
         private static final Comparator<Key> ORDER = Comparator.comparingInt(Key::port)
@@ -45,7 +46,7 @@ public record FrontendDelta(List<Frontend> put, SortedSet<Key> removed, SortedMa
         }
     }
 
-    /** What changed in one list of tasks. */
+    /** The changes to one list of tasks. */
     public record Backends(List<Frontend.Backend> put, SortedSet<TaskKey> gone) {
         public Backends {
             put = List.copyOf(put);
@@ -68,7 +69,7 @@ public record FrontendDelta(List<Frontend> put, SortedSet<Key> removed, SortedMa
         }
     }
 
-    /** As the lists of {@link Frontend} are. */
+    /** The changes to the two task lists of a {@link Frontend}. */
     public record Tasks(Backends serving, Backends leaving) {
         static Tasks between(Frontend before, Frontend after) {
             return new Tasks(
@@ -87,7 +88,7 @@ public record FrontendDelta(List<Frontend> put, SortedSet<Key> removed, SortedMa
         changed = Immutable.sorted((Map<Key, Tasks>) changed);
     }
 
-    /** Empty where it cannot be said what changed, and all are to be told. */
+    /** Returns empty if the change cannot be expressed as a delta and all frontends must be sent. */
     static Optional<FrontendDelta> inDetail(List<Frontend> before, List<Frontend> after) {
         if (before.equals(after)) {
             return Optional.of(NONE);
@@ -95,7 +96,7 @@ public record FrontendDelta(List<Frontend> put, SortedSet<Key> removed, SortedMa
         return fits(before) && fits(after) ? Optional.of(between(before, after)) : Optional.empty();
     }
 
-    /** Whether no two of them have one key: a spec may say the same port twice. */
+    /** Whether all keys are unique. A spec may list the same port twice. */
     private static boolean fits(List<Frontend> frontends) {
         for (int next = 1; next < frontends.size(); next++) {
             if (Frontends.ORDER.compare(frontends.get(next - 1), frontends.get(next)) >= 0) {

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The published ports of one service with the serving tasks behind them. */
+/** Builds the frontends of one service: its published ports with their serving tasks. */
 final class Frontends {
     static final Comparator<Frontend> ORDER = Comparator.comparingInt(Frontend::port)
             .thenComparing(Frontend::protocol)
@@ -24,7 +24,7 @@ final class Frontends {
 
     private Frontends() {}
 
-    /** {@code before}: what was last made of that service. */
+    /** {@code before} is the previous result for the service, whose objects are reused where equal. */
     static List<Frontend> of(ClusterState state, Service service, List<Frontend> before) {
         var now = of(state, service);
         if (now.size() != before.size()) {
@@ -42,7 +42,7 @@ final class Frontends {
         return ofServices.values().flatMap(List::stream).sorted(ORDER).toList();
     }
 
-    /** Ports in host mode are the engine's matter and do not appear. */
+    /** Host-mode ports are omitted because the engine handles them. */
     private static List<Frontend> of(ClusterState state, Service service) {
         var tasks = state.tasks().of(service.id());
         if (service.ports().isEmpty() || service.removing()) {
@@ -80,7 +80,10 @@ final class Frontends {
                 alsoHeld(service, port));
     }
 
-    /** A header for the task would stand before what a container says to it; and a port on one address is not open to containers. */
+    /**
+     * Excludes PROXY protocol ports, whose header would be prepended to a container's data, and ports bound to one
+     * address, which containers cannot reach.
+     */
     private static Optional<Frontend.ServicePort> alsoHeld(Service service, PortSpec port) {
         boolean held = port.park().isPresent()
                 && port.protocol() == PortSpec.Protocol.TCP

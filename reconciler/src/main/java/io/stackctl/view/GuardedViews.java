@@ -8,7 +8,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import java.util.Optional;
 
-/** The steps of {@link Pictures} that concern one task or service, each with its result in case of a bug. */
+/** The steps of {@link Pictures} that concern one task or service, each with a fallback result in case of a bug. */
 final class GuardedViews {
     private GuardedViews() {}
 

@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What leads from one list to another, both in the same order and without repetitions. */
+/** Compares two lists that are sorted in the same order and contain no duplicates. */
 final class ListChanges {
     private ListChanges() {}
 
-    /** The later list, with the objects of the one before where they are equal: comparing the two again costs next to nothing. */
+    /** Returns the later list, reusing equal objects from the earlier list so that comparing them again is cheap. */
     static <T> List<T> sharing(List<T> before, List<T> after, Comparator<T> order) {
         var shared = new ArrayList<T>(after.size());
         int old = 0;
@@ -22,7 +22,7 @@ final class ListChanges {
         return List.copyOf(shared);
     }
 
-    /** {@code put}: takes what is new, or differs from what had its place in the order; {@code gone}: what has no successor. */
+    /** {@code put} receives the new and changed elements, and {@code gone} receives the removed elements. */
     static <T> void between(List<T> before, List<T> after, Comparator<T> order, Consumer<T> put, Consumer<T> gone) {
         int old = 0;
         int now = 0;

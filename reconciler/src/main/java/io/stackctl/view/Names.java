@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** What one service adds to the names of one network. */
+/** Computes the DNS names that one service contributes to one network. */
 final class Names {
     private static final Comparator<Task> BY_SLOT =
             Comparator.<Task, Slot>comparing(Task::slot).thenComparing(Task::born);
@@ -26,9 +26,10 @@ final class Names {
     private Names() {}
 
     /**
-     * The service's own name, its aliases, and both again behind {@code tasks.}, each to the addresses of the serving
-     * tasks. While there is none, to those that start: programs look up each other, and themselves, before they listen.
-     * Without those either, the names stay with no address, so that a client learns "nobody now", not "unknown".
+     * Maps the service's name and aliases, with and without the {@code tasks.} prefix, to the addresses of its serving
+     * tasks. If none is serving, uses the starting tasks, because programs look up each other and themselves before
+     * they listen. If there are none of those either, the names remain with no address, so that clients get an empty
+     * response instead of an unknown name.
      */
     static SortedMap<String, List<Ipv4Address>> of(
             ServiceSpec spec, NetworkAttachment attachment, NetworkId network, Table<TaskId, Task> tasks) {
@@ -46,12 +47,15 @@ final class Names {
         return names;
     }
 
-    /** Tasks that the load balancers send traffic to, in the order of their slots. */
+    /** The tasks that the load balancers send traffic to, in slot order. */
     static List<Task> serving(Table<TaskId, Task> tasks) {
         return those(tasks, task -> task.serving() instanceof Serving.In && task.alive());
     }
 
-    /** Tasks that end what they have begun, and those that nobody sends to before their own node is ready for it. */
+    /**
+     * The tasks that accept only forwarded traffic: tasks that are finishing their connections, and tasks that wait for
+     * their own node to be ready.
+     */
     static List<Task> passedOnly(Table<TaskId, Task> tasks) {
         return those(
                 tasks,
@@ -59,7 +63,7 @@ final class Names {
                         && (task.going() || (task.serving() instanceof Serving.Pending pending && pending.entering())));
     }
 
-    /** Tasks whose program runs, and that will serve once they are healthy. */
+    /** The tasks whose process is running and that will serve once they are healthy. */
     private static List<Task> starting(Table<TaskId, Task> tasks) {
         return those(tasks, Names::isStarting);
     }

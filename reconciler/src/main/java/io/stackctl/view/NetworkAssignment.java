@@ -8,12 +8,12 @@ import io.stackctl.spec.Subnet;
 import java.util.Optional;
 
 /**
- * A network that must be there on the node.
+ * A network that must exist on the node.
  *
- * @param gateway the address of this node's bridge, where its resolver listens
- * @param tunnel joins the bridge to those of other nodes; empty when the network is this node's alone
- * @param range from which the engine gives addresses to containers that are no tasks; empty when none may join
- * @param ipv6 where its IPv6 addresses are; empty when it has none
+ * @param gateway the address of this node's bridge, where its DNS server listens
+ * @param tunnel connects the bridge to those of other nodes; empty if the network is local to this node
+ * @param range the range from which the engine assigns addresses to standalone containers; empty if none can attach
+ * @param ipv6 the IPv6 subnet; empty if the network has no IPv6
  */
 public record NetworkAssignment(
         NetworkId id,
@@ -42,7 +42,7 @@ public record NetworkAssignment(
         this(id, spec, subnet, gateway, Optional.empty());
     }
 
-    /** The same with IPv4 addresses alone. */
+    /** Returns an IPv4-only copy. */
     public NetworkAssignment withoutIpv6() {
         return new NetworkAssignment(id, spec, subnet, gateway, tunnel, range);
     }

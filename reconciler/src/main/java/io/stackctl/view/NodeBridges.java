@@ -12,13 +12,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The nodes' own addresses on networks, where others have to know them: a node that leads a client by IPv6 to a task of another node asks in its
- * own name, and has to be answered. On encrypted networks and internal ones no node does.
+ * The nodes' own addresses on the networks where other nodes must know them. A node that routes an IPv6 client to a
+ * task on another node connects from its own address, and the response must find its way back. This never happens on
+ * encrypted or internal networks.
  */
 final class NodeBridges {
     private NodeBridges() {}
 
-    /** Each with the address of the node that has it. */
+    /** Maps each bridge address to the address of its node. */
     static SortedMap<Ipv4Address, String> of(ClusterState state, NetworkId id) {
         var bridges = new TreeMap<Ipv4Address, String>();
         state.networks()
@@ -37,10 +38,10 @@ final class NodeBridges {
     }
 
     /**
-     * The networks where they are others than before.
+     * Returns the networks whose bridge addresses changed.
      *
-     * @param networks those that have changed
-     * @param nodes those that have changed
+     * @param networks the networks that changed
+     * @param nodes the nodes that changed
      */
     static Collection<NetworkId> changed(
             ClusterState before, ClusterState after, Collection<NetworkId> networks, Collection<NodeId> nodes) {

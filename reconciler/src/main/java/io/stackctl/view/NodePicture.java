@@ -14,19 +14,18 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * All that one node must do and know at one revision. A node that follows it needs nothing else of the state, but the
- * contents that its tasks' files name.
+ * The desired state of one node at one revision. A node needs nothing else from the cluster state, except the secrets
+ * and configs that its tasks mount.
  *
- * @param tasks all that are placed here, ended ones too: their containers are kept for their logs until the managers
- *     forget the task and it leaves the picture
- * @param networks those that a task here is on
- * @param zones names of services by network, for the networks above
- * @param frontends published ports of the cluster with the tasks behind them, in order of port, protocol and address
- * @param endpoints for each network above that has a {@link Tunnel}: the addresses of all its tasks, each with the address of
- *     the node that has the task
- * @param transit how this node and others pass on to each other what comes to published ports; empty when they do not
- * @param services for each network above that has a {@link Tunnel}: the services' own addresses on it, each with the addresses
- *     of the tasks that serve there, in ascending order; without any, who connects is refused at once
+ * @param tasks all tasks assigned to the node, including ended tasks, whose containers are kept for their logs until
+ *     the managers delete the task
+ * @param networks the networks that these tasks use
+ * @param zones the DNS zone of each of these networks
+ * @param frontends the cluster's published ports with their tasks, ordered by port, protocol and address
+ * @param endpoints for each network with a {@link Tunnel}, every task address mapped to the address of the task's node
+ * @param transit how nodes forward routing mesh traffic to each other; empty if they do not
+ * @param services for each network with a {@link Tunnel}, every virtual IP mapped to the sorted addresses of its
+ *     serving tasks; connections to a virtual IP without tasks are refused immediately
  */
 public record NodePicture(
         Revision revision,
@@ -47,7 +46,7 @@ public record NodePicture(
         services = Immutable.sorted((Map<NetworkId, Table<Ipv4Address, List<Ipv4Address>>>) services);
     }
 
-    /** Of a node whose containers reach those of the same node alone. */
+    /** For a node without overlay networking. */
     public NodePicture(
             Revision revision,
             NodeId node,
@@ -67,13 +66,16 @@ public record NodePicture(
                 Immutable.emptyMap());
     }
 
-    /** The same with other names and published ports. */
+    /** Returns a copy with different DNS zones and published ports. */
     public NodePicture with(SortedMap<NetworkId, DnsZone> otherZones, List<Frontend> otherFrontends) {
         return new NodePicture(
                 revision, node, tasks, networks, otherZones, otherFrontends, endpoints, transit, services);
     }
 
-    /** A service whose port was in host mode until now: its own containers have the port for as long as they run. */
+    /**
+     * Whether the service's own containers still hold the port. After a switch from host mode, they hold it for as long
+     * as they run.
+     */
     public boolean isHeldByOwnTask(Frontend frontend) {
         return tasks.values().stream()
                 .filter(task -> task.key().service().equals(frontend.service()))

@@ -7,11 +7,11 @@ import io.stackctl.cluster.Workload;
 import java.util.ArrayList;
 import java.util.SortedSet;
 
-/** Pictures that leave out views which cannot be computed. */
+/** Builds desired node states that omit the views which cannot be computed. */
 public final class PartialPictures {
     private PartialPictures() {}
 
-    /** Only the state. An agent that received this would remove all its containers. */
+    /** Contains the cluster state but no views. An agent that received this would remove all its containers. */
     public static Pictures withoutViews(ClusterState state) {
         var none = Pictures.of(ClusterState.EMPTY);
         return new Pictures(state, none.byNode(), none.names(), none.frontends(), none.common());

@@ -16,16 +16,16 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /**
- * What a node that follows one picture must be told to follow the next.
+ * The changes that take a node from one desired state to the next.
  *
- * @param zones whole, unless they are in {@code names}
- * @param frontends all of them, when any changed and it is not in {@code ports}
- * @param endpoints addresses that are behind another node than before, or new
- * @param removedEndpoints addresses that are nobody's now; those of a removed network go with it
- * @param transit when it changed; it never goes while the node belongs to the cluster
- * @param services the tasks behind services' own addresses
- * @param names what changed in zones that the node has
- * @param ports what changed in the frontends
+ * @param zones complete zones, except those covered by {@code names}
+ * @param frontends all frontends, if any changed and the change is not covered by {@code ports}
+ * @param endpoints addresses that are new or have moved to another node
+ * @param removedEndpoints addresses that are no longer in use; those of a removed network are dropped with it
+ * @param transit present if it changed; it is never removed while the node belongs to the cluster
+ * @param services the changes to the tasks behind virtual IPs
+ * @param names the changes to zones that the node already has
+ * @param ports the changes to the frontends
  */
 public record PictureDelta(
         SortedMap<TaskKey, TaskAssignment> tasks,
@@ -58,7 +58,7 @@ public record PictureDelta(
         names = Immutable.sorted((Map<NetworkId, ZoneDelta>) names);
     }
 
-    /** Of a node whose containers reach those of the same node alone. */
+    /** For a node without overlay networking. */
     public PictureDelta(
             SortedMap<TaskKey, TaskAssignment> tasks,
             SortedSet<TaskKey> removedTasks,
@@ -83,7 +83,7 @@ public record PictureDelta(
                 FrontendDelta.NONE);
     }
 
-    /** For nodes that take names and published ports only whole. */
+    /** Computes the delta for nodes that accept DNS zones and published ports only in full. */
     public static PictureDelta between(NodePicture before, NodePicture after) {
         return between(
                 before,
@@ -95,12 +95,12 @@ public record PictureDelta(
                 FrontendDelta.NONE);
     }
 
-    /** The same in fewer words: of names and published ports only what changed in them. */
+    /** Computes a smaller delta that contains only the changes within DNS zones and published ports. */
     public static PictureDelta inDetail(NodePicture before, NodePicture after) {
         return inDetail(before, after, Comparisons.ANEW);
     }
 
-    /** {@code comparisons}: of those who tell other nodes of the same change. */
+    /** {@code comparisons} is shared by all callers that send the same change to other nodes. */
     public static PictureDelta inDetail(NodePicture before, NodePicture after, Comparisons comparisons) {
         var zones = new TreeMap<NetworkId, DnsZone>();
         var names = new TreeMap<NetworkId, ZoneDelta>();
@@ -176,7 +176,7 @@ public record PictureDelta(
                 && ports.isEmpty();
     }
 
-    /** The picture that a node has after it was told this. */
+    /** Returns the node's desired state after applying this delta. */
     public NodePicture appliedTo(NodePicture before, io.stackctl.cluster.Revision revision) {
         var reached = endpointsAfter(before);
         return new NodePicture(

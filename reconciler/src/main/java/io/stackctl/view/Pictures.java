@@ -20,13 +20,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The pictures of all nodes at one revision. Goes on from one transaction to the next by looking at what changed: its
- * cost follows the transaction and the size of the nodes that it touches, not the size of the cluster.
+ * The desired states of all nodes at one revision. Updated incrementally, so the cost depends on the transaction and on
+ * the nodes that it affects, not on the size of the cluster.
  *
  * @param byNode the tasks of each node
- * @param names by network, then service
- * @param frontends by service
- * @param common what all nodes are told alike
+ * @param names the DNS names by network, then by service
+ * @param frontends the published ports by service
+ * @param common the part that all nodes share
  */
 public record Pictures(
         ClusterState state,
@@ -34,7 +34,7 @@ public record Pictures(
         Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> names,
         Table<ServiceId, List<Frontend>> frontends,
         Common common) {
-    /** Of nodes whose containers reach only each other. */
+    /** For nodes without overlay networking. */
     public Pictures(
             ClusterState state,
             Table<NodeId, Table<TaskKey, TaskAssignment>> byNode,
@@ -53,12 +53,14 @@ public record Pictures(
                         ServiceAddresses.NONE));
     }
 
-    /** Looks at the whole state: once, when a manager starts or has loaded a snapshot. */
+    /** Computes everything from the full state. Called once, when a manager starts or has loaded a snapshot. */
     public static Pictures of(ClusterState state) {
         return of(state, ViewGuard.NONE);
     }
 
-    /** As above; {@code guard} may contain a bug in the views of a single service. */
+    /**
+     * Computes everything from the full state. {@code guard} can isolate a failure in the views of a single service.
+     */
     public static Pictures of(ClusterState state, ViewGuard guard) {
         var tasks = Table.<NodeId, Table<TaskKey, TaskAssignment>>empty();
         var endpoints = Endpoints.NONE;
@@ -92,14 +94,14 @@ public record Pictures(
     }
 
     /**
-     * The pictures after a transaction with these changes. Only what the whole transaction came to counts: it may change a
-     * task and then remove it together with its spec.
+     * Returns the desired node states after a transaction with these changes. Only the net result counts: a transaction
+     * may change a task and then remove it together with its spec.
      */
     public Pictures next(ClusterState after, List<Change> changes) {
         return next(after, changes, ViewGuard.NONE);
     }
 
-    /** As above; {@code guard} may contain a bug in the views of a single service. */
+    /** Applies a transaction. {@code guard} can isolate a failure in the views of a single service. */
     public Pictures next(ClusterState after, List<Change> changes, ViewGuard guard) {
         var services = new TreeSet<ServiceId>();
         var tasks = new TreeSet<TaskKey>();
@@ -176,7 +178,7 @@ public record Pictures(
                 new Common(zones, common.frontends(), common.endpoints(), common.nodes(), common.services()));
     }
 
-    /** As with those of tasks, all old ones go first. */
+    /** As with task addresses, all old virtual IPs are removed first. */
     private ServiceAddresses addresses(ViewGuard guard, ClusterState after, SortedSet<ServiceId> touched) {
         var next = common.services();
         for (var id : touched) {
@@ -193,9 +195,9 @@ public record Pictures(
     }
 
     /**
-     * Endpoints after what these nodes say now of containers that are no tasks.
+     * Updates the endpoints with the standalone containers that these nodes now report.
      *
-     * @param joined gets the networks whose names may be others
+     * @param joined collects the networks whose DNS names may have changed
      */
     private Endpoints attached(
             Endpoints before, ClusterState after, SortedSet<NodeId> nodes, SortedSet<NetworkId> joined) {
@@ -212,7 +214,7 @@ public record Pictures(
         return next;
     }
 
-    /** An address that one task gives back may be another's by now: so all old ones go first. */
+    /** An address that one task released may already belong to another, so all old addresses are removed first. */
     private Endpoints endpoints(ViewGuard guard, Endpoints before, ClusterState after, SortedSet<TaskKey> touched) {
         var next = before;
         for (var key : touched) {
@@ -244,7 +246,10 @@ public record Pictures(
         return next;
     }
 
-    /** The services whose network of a name is another one now; none when the network only got addresses. */
+    /**
+     * The services for which a network name may now refer to a different network. Empty if the network only got
+     * addresses.
+     */
     private List<ServiceId> renamed(ClusterState after, NetworkId id) {
         var was =
                 state.networks().get(id).filter(network -> !network.removing()).map(Network::name);
@@ -252,7 +257,7 @@ public record Pictures(
         return was.equals(is) ? List.of() : after.services().keys().toList();
     }
 
-    /** What that node must do and know. */
+    /** The desired state of the node. */
     public NodePicture picture(NodeId node) {
         var tasks = new TreeMap<TaskKey, TaskAssignment>();
         var networks = new TreeMap<NetworkId, NetworkAssignment>();
@@ -306,7 +311,7 @@ public record Pictures(
         return ids;
     }
 
-    /** Takes a task off the node that it was on, unless it is on {@code still} now as well. */
+    /** Removes a task from its previous node, unless that node is {@code still}. */
     private Table<NodeId, Table<TaskKey, TaskAssignment>> without(
             Table<NodeId, Table<TaskKey, TaskAssignment>> placed, TaskKey key, Optional<NodeId> still) {
         var was = state.tasks().get(key).flatMap(Task::node);
@@ -318,10 +323,10 @@ public record Pictures(
     }
 
     /**
-     * {@code touched}: all whose names, ports or tasks may differ from what this has of them. {@code restated}: those of them that
-     * are not the same themselves. {@code joined}: networks on which other containers come or go.
+     * {@code touched} lists the services whose names, ports or tasks may have changed, and {@code restated} the subset
+     * that changed themselves. {@code joined} lists the networks whose standalone containers changed.
      */
-    @SuppressWarnings("ReferenceEquality") // Another table costs a sort, and is right as well.
+    @SuppressWarnings("ReferenceEquality") // An equal but distinct table only costs an extra sort.
     private Pictures withServices(
             ViewGuard guard,
             Collection<ServiceId> touched,

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * How much of the address pools is left.
+ * The utilization of the address pools.
  *
- * @param all how many networks can be cut from them
- * @param used how many of these pieces networks have, at least in part
+ * @param all the number of subnets that the pools provide
+ * @param used the number of those subnets that networks use, fully or in part
  */
 public record PoolUse(long all, long used) {
     public static PoolUse of(ClusterState state) {
@@ -30,7 +30,7 @@ public record PoolUse(long all, long used) {
         return new PoolUse(all, used);
     }
 
-    /** Small networks may share a piece; a large one has many. */
+    /** Small networks may share a pool subnet, and a large network covers several. */
     private static long used(Subnet pool, int prefix, Iterable<Subnet> subnets) {
         long size = 1L << (32 - prefix);
         long end = pool.base().unsigned() + pool.size();

@@ -13,10 +13,11 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /**
- * What changed behind the services' own addresses: one task more or less is told alone, however many serve there.
+ * The changes to the tasks behind virtual IPs. An added or removed task is sent on its own, regardless of how many
+ * tasks serve the address.
  *
- * @param changed by network and service address
- * @param removed service addresses that are nobody's any more; those of a removed network go with it
+ * @param changed the changes by network and virtual IP
+ * @param removed the virtual IPs that are no longer in use; those of a removed network are dropped with it
  */
 public record ServiceAddressDelta(
         SortedMap<NetworkId, SortedMap<Ipv4Address, AddressChange>> changed,
@@ -49,7 +50,7 @@ public record ServiceAddressDelta(
         return changed.isEmpty() && removed.isEmpty();
     }
 
-    /** {@code tunnelled}: the networks of the picture that this leads to, as far as they reach over several nodes. */
+    /** {@code tunnelled} lists the networks of the resulting state that span nodes. */
     SortedMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>> appliedTo(
             NodePicture before, SortedSet<NetworkId> tunnelled) {
         var after = new TreeMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>>();

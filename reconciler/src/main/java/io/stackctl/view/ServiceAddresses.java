@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The services' own addresses, by network, each with the addresses of the tasks that serve there, in ascending order. Tasks of
- * nodes that others cannot reach are left out.
+ * The virtual IPs by network, each with the sorted addresses of its serving tasks. Tasks on nodes that other nodes
+ * cannot reach are omitted.
  */
 public record ServiceAddresses(Table<NetworkId, Table<Ipv4Address, List<Ipv4Address>>> byNetwork) {
     public static final ServiceAddresses NONE = new ServiceAddresses(Table.empty());
@@ -28,7 +28,7 @@ public record ServiceAddresses(Table<NetworkId, Table<Ipv4Address, List<Ipv4Addr
         return new ServiceAddresses(next);
     }
 
-    /** {@code service}: as it was when it was put in. */
+    /** Pass the service as it was when it was added. */
     ServiceAddresses without(Service service) {
         var next = byNetwork;
         for (var own : service.addresses().entrySet()) {

@@ -10,21 +10,24 @@ import io.stackctl.release.ReleaseState;
 import java.util.List;
 import java.util.Optional;
 
-/** Where a stack as a whole stands. */
+/** The overall status of a stack. */
 public enum StackPhase {
-    /** There is no such stack. */
+    /** The stack does not exist. */
     ABSENT,
-    /** At least one service has not reached what is wanted of it. */
+    /** At least one service has not reached its desired state. */
     ROLLING,
     SETTLED,
-    /** At least one service was paused, and nothing else moves. */
+    /** At least one service is paused, and no rollout is in progress. */
     PAUSED,
-    /** A revision failed, and what is there now is what was there before; nothing moves. */
+    /** A revision failed and the previous state was restored. No rollout is in progress. */
     ROLLED_BACK,
-    /** It is on the way out. */
+    /** The stack is being removed. */
     REMOVING;
 
-    /** The stack of that name; one on the way out only where there is no living one and it is asked for. */
+    /**
+     * Finds a stack by name. Returns a stack that is being removed only if {@code removingToo} is set and no live stack
+     * has the name.
+     */
     public static Optional<Stack> find(ClusterState state, String name, boolean removingToo) {
         Optional<Stack> dying = Optional.empty();
         for (var stack : state.stacks()) {
@@ -47,7 +50,7 @@ public enum StackPhase {
                 .toList();
     }
 
-    /** Where one service stands by itself. */
+    /** The status of a single service. */
     public static StackPhase of(Service service) {
         if (service.removing()) {
             return REMOVING;
@@ -85,12 +88,12 @@ public enum StackPhase {
         return phases.contains(PAUSED) ? PAUSED : wentBack(stack) ? ROLLED_BACK : SETTLED;
     }
 
-    /** Why the stack went back by itself, as its history says it; empty if it did not. */
+    /** The reason for an automatic rollback, from the stack's history. Empty if there was none. */
     public static Optional<String> whyBack(Stack stack) {
         return wentBack(stack) ? stack.current().map(StackRevision::message) : Optional.empty();
     }
 
-    /** The current revision stands in for one that failed. */
+    /** Whether the current revision is the rollback of a failed revision. */
     private static boolean wentBack(Stack stack) {
         var revisions = stack.revisions();
         return revisions.size() > 1

@@ -9,9 +9,9 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 
 /**
- * One task that a node is to run, or to stop.
+ * A task that a node must run or stop.
  *
- * @param files the secrets and configs of the spec, by the id of the stored version
+ * @param files the spec's secrets and configs, identified by the ID of the stored version
  */
 public record TaskAssignment(
         TaskKey key,

@@ -13,7 +13,7 @@ import io.stackctl.template.TemplateException;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The hostname of a task's container, as far as it is a DNS name. */
+/** Computes the hostname of a task's container for use as a DNS name. */
 final class TaskHostname {
     /** The longest hostname that Linux accepts. */
     private static final int LONGEST = 64;

@@ -7,12 +7,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * The way by which nodes pass on to each other what comes to published ports.
+ * The routing mesh network over which nodes forward traffic for published ports to each other.
  *
  * @param own this node's address on it
- * @param port UDP port on which every node takes such packets
- * @param prefix of the range that the nodes' addresses are from
- * @param wireguardPort UDP port on which every node takes the packets of encrypted networks
+ * @param port the UDP port on which every node receives this traffic
+ * @param prefix the prefix length of the range that the nodes' addresses come from
+ * @param wireguardPort the UDP port on which every node receives the traffic of encrypted networks
  */
 public record Transit(Ipv4Address own, int port, int prefix, TransitNodes all, int wireguardPort) {
     public static final int USUAL_PREFIX = 16;
@@ -30,22 +30,22 @@ public record Transit(Ipv4Address own, int port, int prefix, TransitNodes all, i
         this(own, port, nodes, USUAL_PREFIX, Collections.emptySortedSet());
     }
 
-    /** The addresses of all nodes on it, each with the address to which packets for it go. */
+    /** Maps the transit address of every node to the host address that its packets are sent to. */
     public SortedMap<Ipv4Address, String> nodes() {
         return all.ways();
     }
 
-    /** By the addresses of nodes that take encrypted packets: the public key that such packets are for. */
+    /** The WireGuard public keys of the nodes that support encryption, by transit address. */
     public SortedMap<Ipv4Address, String> keys() {
         return all.keys();
     }
 
-    /** Those of the nodes whose containers have IPv6 addresses on networks that have some. */
+    /** The transit addresses of the nodes whose containers support IPv6. */
     public SortedSet<Ipv4Address> ipv6() {
         return all.ipv6();
     }
 
-    /** Those of the nodes that are lost: whoever is connected to a task there shall hear so. */
+    /** The transit addresses of lost nodes. Clients connected to tasks on those nodes must be notified. */
     public SortedSet<Ipv4Address> down() {
         return all.down();
     }

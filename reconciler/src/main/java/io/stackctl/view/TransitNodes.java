@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The nodes that pass on to each other what comes to published ports. The pictures of all nodes share one.
+ * The nodes of the routing mesh. The desired states of all nodes share one instance.
  *
- * @param ways their addresses on the transit, each with the address to which packets for it go
- * @param down those of them that are lost
- * @param keys of those that take encrypted packets: the public key that such packets are for
- * @param ipv6 those whose containers have IPv6 addresses on networks that have some
+ * @param ways maps each node's transit address to the host address that its packets are sent to
+ * @param down the lost nodes
+ * @param keys the WireGuard public keys of the nodes that support encryption
+ * @param ipv6 the nodes whose containers support IPv6
  */
 public record TransitNodes(
         SortedMap<Ipv4Address, String> ways,

@@ -3,8 +3,8 @@ package io.stackctl.view;
 import io.stackctl.cluster.Vxlan;
 
 /**
- * What joins the bridges that one network has on several nodes.
+ * The tunnel that connects one network's bridges across nodes.
  *
- * @param port UDP port on which every node takes packets of other nodes' containers
+ * @param port the UDP port on which every node receives overlay network traffic
  */
 public record Tunnel(Vxlan vxlan, int port) {}

@@ -16,7 +16,7 @@ public interface ViewGuard {
     };
 
     /**
-     * Returns the result of {@code work}, or that of {@code fallback} if the guard contains an exception.
+     * Returns the result of {@code work}, or that of {@code fallback} if the guard catches an exception.
      *
      * @param needed whether the service cannot reach its desired state without the result
      */

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What changed in the names of a network.
+ * The changes to the DNS zone of a network.
  *
- * @param changed names that are new, or lead elsewhere
- * @param removed names that are gone
+ * @param changed names that are new or resolve to different addresses
+ * @param removed names that were removed
  * @param hosts containers that are new or changed
  * @param removedHosts addresses that no container has any more
  */

@@ -17,17 +17,17 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The names of each network, made once for all nodes. */
+/** The DNS zones of all networks, computed once for all nodes. */
 public record Zones(Table<NetworkId, Zone> byNetwork) {
     public static final Zones NONE = new Zones(Table.empty());
 
     private static final Zone EMPTY = new Zone(new DnsZone(new TreeMap<>()), new DnsZone(new TreeMap<>()));
 
     /**
-     * The same names twice: nodes differ in what they can reach.
+     * Two variants of the same zone, because not all nodes support virtual IPs.
      *
-     * @param toTasks for nodes that have no use for the services' own addresses
-     * @param toServices a service's name leads to its own address, where it has one
+     * @param toTasks the variant for nodes that do not support virtual IPs
+     * @param toServices the variant in which a service name resolves to its virtual IP, if it has one
      */
     public record Zone(DnsZone toTasks, DnsZone toServices) {}
 
@@ -35,7 +35,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
         return byNetwork.get(network).orElse(EMPTY);
     }
 
-    /** Makes those of some networks anew. */
+    /** Rebuilds the zones of the given networks. */
     Zones with(
             ClusterState state,
             Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> names,
@@ -77,7 +77,10 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
         return zones.get(network).equals(Optional.of(zone)) ? zones : zones.with(network, zone);
     }
 
-    /** Services may share an alias: then it leads to both, but for tasks of their own stacks. */
+    /**
+     * An alias that several services share resolves to all of them, except that tasks resolve it within their own stack
+     * first.
+     */
     private static Zone zone(
             ClusterState state,
             NetworkId network,
@@ -95,7 +98,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
                     : Immutable.<String>sorted(new TreeSet<>());
             names.forEach((name, tasks) -> {
                 if (DnsZone.stack(name).isPresent()) {
-                    // An alias that no program can ask for; it would pass for a name of another stack.
+                    // No program can query such an alias, and it would be mistaken for a name scoped to another stack.
                     return;
                 }
                 var behind = own.contains(name) ? List.of(address.orElseThrow()) : tasks;
@@ -109,7 +112,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
         });
         for (var attached : AttachedContainers.on(state, network)) {
             for (var name : attached.names()) {
-                // Whoever starts a container takes no name from a service.
+                // A standalone container must not take over a service's name.
                 toTasks.putIfAbsent(name, List.of(attached.address()));
                 toServices.putIfAbsent(name, List.of(attached.address()));
             }
@@ -117,7 +120,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
         return new Zone(new DnsZone(toTasks, hosts), new DnsZone(toServices, hosts));
     }
 
-    /** Whether services of several stacks are on a network; those without one count as one more. */
+    /** Whether services of several stacks use the network. Standalone services together count as one more stack. */
     private static boolean shared(
             ClusterState state, Table<ServiceId, SortedMap<String, List<Ipv4Address>>> ofServices) {
         return ofServices
@@ -133,7 +136,10 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
         return service.flatMap(known -> Namespace.of(state.spec(known)));
     }
 
-    /** One that was switched to {@code dnsrr} keeps its address for a while, for those that know it still. */
+    /**
+     * A service that was switched to {@code dnsrr} keeps its virtual IP for a while for clients that cached it, but DNS
+     * no longer returns it.
+     */
     private static Optional<Ipv4Address> address(ClusterState state, Service service, NetworkId network) {
         return state.spec(service).endpointMode() == EndpointMode.VIP
                 ? Optional.ofNullable(service.addresses().get(network))

@@ -1,6 +1,6 @@
 /**
- * Everything derived from the state: what a node must do and know, what a user is shown. Each is a pure function of the
- * state; {@link io.stackctl.view.NodePicture} is where to start reading.
+ * Views derived from the cluster state: the desired state of each node, and what users are shown. Each view is a pure
+ * function of the state. Start at {@link io.stackctl.view.NodePicture}.
  */
 @NullMarked
 package io.stackctl.view;

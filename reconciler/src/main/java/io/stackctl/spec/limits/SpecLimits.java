@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * Upper bounds for the counts in a spec. They are checked when a request arrives and not when a spec is constructed, so stored state
- * that exceeds them still opens. A count above its limit is accepted as long as the request does not raise it.
+ * Upper bounds for the counts in a spec. They are checked when a request arrives, not when a spec is constructed, so
+ * stored state that exceeds them still loads. A count above its limit is accepted as long as the request does not raise
+ * it.
  */
 public final class SpecLimits {
     public static final int REPLICAS = 50_000;

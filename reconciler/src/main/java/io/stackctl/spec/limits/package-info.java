@@ -1,4 +1,4 @@
-/** The largest counts that a spec may ask for, checked by the compose reader, the CLI and the manager alike. */
+/** Upper bounds for the counts in a spec, enforced by the compose loader, the CLI and the manager. */
 @NullMarked
 package io.stackctl.spec.limits;
 
