@@ -11,11 +11,11 @@ import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.net.EventLoops;
-import io.stackctl.node.net.FittingFields;
-import io.stackctl.node.net.FittingStatuses;
+import io.stackctl.node.net.ResponseFieldFilter;
+import io.stackctl.node.net.StatusTruncator;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.Caller;
-import io.stackctl.wire.MetadataRoom;
+import io.stackctl.wire.MetadataLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,9 +52,9 @@ final class LocalServer implements AutoCloseable {
                     .bossEventLoopGroup(loops.group())
                     .workerEventLoopGroup(loops.group())
                     .maxInboundMessageSize(Limits.MESSAGE_BYTES)
-                    .maxInboundMetadataSize(MetadataRoom.BYTES)
-                    .intercept(new FittingStatuses())
-                    .intercept(new FittingFields())
+                    .maxInboundMetadataSize(MetadataLimit.BYTES)
+                    .intercept(new StatusTruncator())
+                    .intercept(new ResponseFieldFilter())
                     .keepAliveTime(Limits.CLIENT_SILENCE.toSeconds(), TimeUnit.SECONDS)
                     .keepAliveTimeout(Limits.CLIENT_ANSWER.toSeconds(), TimeUnit.SECONDS)
                     .executor(calls)
@@ -78,8 +78,8 @@ final class LocalServer implements AutoCloseable {
                 .channelType(EpollDomainSocketChannel.class)
                 .eventLoopGroup(loops.group())
                 .maxInboundMessageSize(Limits.MESSAGE_BYTES)
-                .maxInboundMetadataSize(MetadataRoom.BYTES)
-                .intercept(MetadataRoom.told())
+                .maxInboundMetadataSize(MetadataLimit.BYTES)
+                .intercept(MetadataLimit.told())
                 .usePlaintext()
                 .build();
     }

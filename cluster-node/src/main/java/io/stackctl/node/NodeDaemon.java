@@ -25,7 +25,7 @@ import io.stackctl.node.member.MembershipChanges;
 import io.stackctl.node.member.NodeConfig;
 import io.stackctl.node.member.NodeIdentity;
 import io.stackctl.node.member.NodeMove;
-import io.stackctl.node.member.ReturnReplies;
+import io.stackctl.node.member.MembershipReplies;
 import io.stackctl.node.member.SwitchedServices;
 import io.stackctl.node.net.EventLoops;
 import io.stackctl.node.store.DataKeys;
@@ -72,7 +72,7 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
 
     private final LocalServer server;
     private final Optional<EngineApi> api;
-    private final DaemonSigns signs;
+    private final DaemonMonitoring signs;
     /** Released once the daemon knows which cluster it belongs to. Requests on the local socket block until then. */
     private final CountDownLatch ready = new CountDownLatch(1);
 
@@ -96,10 +96,10 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
                 LocalServer.start(config.socket(), loops, new DaemonService(this, config.dataDirectory()), services);
         this.api = new ApiState(ready, () -> membership, () -> locked.map(LockedNode::identity), departures::problem)
                 .serve(config, loops, server);
-        this.signs = DaemonSigns.start(
+        this.signs = DaemonMonitoring.start(
                 config,
                 loops,
-                new MeasuredDaemon(loops, () -> membership, () -> locked.isPresent(), departures::problem));
+                new DaemonMetricsSource(loops, () -> membership, () -> locked.isPresent(), departures::problem));
     }
 
     /** Starts the daemon. If the node belongs to a cluster, it resumes its membership. */
@@ -121,7 +121,7 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
                 LOG.info("this node is not part of a cluster");
             } else if (identity.isEmpty()) {
                 daemon.services.shut();
-            } else if (Credential.isMissing(config, daemon.keys)) {
+            } else if (UnlockKeyCredential.isMissing(config, daemon.keys)) {
                 daemon.lock(identity.get());
             } else {
                 daemon.take(identity.get());
@@ -135,7 +135,7 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
         }
     }
 
-    DaemonSigns signs() {
+    DaemonMonitoring signs() {
         return signs;
     }
 
@@ -178,7 +178,7 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
         if (taken.managing()) {
             services.open(taken.services());
             taken.alsoServe(new RemoteDaemonService(this));
-            RemoteTools.serve(config, taken, api);
+            RemoteEngineApi.serve(config, taken, api);
         } else {
             services.shutOfWorker();
         }
@@ -299,7 +299,7 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
                 return joinAgain(join, request, membership.get());
             }
             var joined = join.run(request);
-            return ReturnReplies.joinedFirst(take(joined.identity()), joined.warning());
+            return MembershipReplies.joinedFirst(take(joined.identity()), joined.warning());
         } finally {
             joining.unlock();
         }
@@ -311,7 +311,7 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
         var ended = before.endedCertificate().orElseThrow(DaemonRefusals::alreadyMember);
         var warning = join.again(request, ended, Membership.certificates(config, keys));
         var taken = takeAgain(before::close, before.identity(), "cannot resume with the new certificate");
-        return ReturnReplies.joined(taken, warning);
+        return MembershipReplies.joined(taken, warning);
     }
 
     @Override

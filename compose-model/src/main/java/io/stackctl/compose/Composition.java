@@ -72,13 +72,13 @@ final class Composition {
             }
             List<String> within = new ArrayList<>(including);
             within.add(path);
-            Yaml.Mapping extended = new Extension(this, merger, environment, diagnostics).resolve(part.get());
-            Yaml.Mapping whole = new Inclusion(this, environment, files, diagnostics).add(extended, part.get(), within);
+            Yaml.Mapping extended = new ExtendsResolver(this, merger, environment, diagnostics).resolve(part.get());
+            Yaml.Mapping whole = new IncludeResolver(this, environment, files, diagnostics).add(extended, part.get(), within);
             MergeTags tags = tags(part.get());
             merged = Optional.of(merged.map(earlier -> merger.merge(tags.earlier(earlier), whole))
                     .orElse(whole));
             ComposeReader.VersionedFile file = part.get().file();
-            first.ifPresent(earlier -> Versions.compare(earlier, file, diagnostics));
+            first.ifPresent(earlier -> VersionCheck.compare(earlier, file, diagnostics));
             first = first.or(() -> Optional.of(file));
         }
         return merged;

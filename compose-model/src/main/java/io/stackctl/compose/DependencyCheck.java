@@ -22,7 +22,7 @@ final class DependencyCheck {
     }
 
     void check() {
-        Circles circles = Circles.of(file.services());
+        DependencyCycles circles = DependencyCycles.of(file.services());
         for (Service service : file.services().values()) {
             for (Dependency dependency : service.dependsOn()) {
                 String name = dependency.service().value();

@@ -22,7 +22,7 @@ final class SchemaCheck {
     }
 
     Yaml.Mapping check(Yaml.Mapping file, ComposeVersion version) {
-        if (reading == Reading.OURS && QuickShape.fits(file, version)) {
+        if (reading == Reading.OURS && FastSchemaCheck.fits(file, version)) {
             return file;
         }
         VersionedSchema schema = VersionedSchema.of(version, reading);

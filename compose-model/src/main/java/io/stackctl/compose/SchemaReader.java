@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Parses the bundled schema into maps, lists, strings, numbers and booleans for {@link QuickShape}. Assumes that the
+ * Parses the bundled schema into maps, lists, strings, numbers and booleans for {@link FastSchemaCheck}. Assumes that the
  * input is valid JSON.
  */
 final class SchemaReader {

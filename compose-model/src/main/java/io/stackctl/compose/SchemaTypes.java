@@ -13,11 +13,11 @@ final class SchemaTypes {
         if (path.length() > Limits.SCHEMA_DEPTH) {
             return List.of();
         }
-        Map<?, ?> schema = QuickShape.schema();
+        Map<?, ?> schema = FastSchemaCheck.schema();
         for (String step : path.steps()) {
             schema = child(schema, step);
             if (schema.get("$ref") instanceof String reference) {
-                schema = QuickShape.named(reference);
+                schema = FastSchemaCheck.named(reference);
             }
         }
         return switch (schema.get("type")) {
@@ -28,14 +28,14 @@ final class SchemaTypes {
     }
 
     private static Map<?, ?> child(Map<?, ?> schema, String step) {
-        if (QuickShape.map(schema, "properties").get(step) instanceof Map<?, ?> property) {
+        if (FastSchemaCheck.map(schema, "properties").get(step) instanceof Map<?, ?> property) {
             return property;
         }
         if (schema.get("items") instanceof Map<?, ?> item && step.chars().allMatch(Character::isDigit)) {
             return item;
         }
-        for (var pattern : QuickShape.map(schema, "patternProperties").entrySet()) {
-            if (pattern.getValue() instanceof Map<?, ?> property && QuickShape.matches(pattern.getKey(), step)) {
+        for (var pattern : FastSchemaCheck.map(schema, "patternProperties").entrySet()) {
+            if (pattern.getValue() instanceof Map<?, ?> property && FastSchemaCheck.matches(pattern.getKey(), step)) {
                 return property;
             }
         }

@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The schema for one version of the compose format, derived from the single bundled schema by removing newer keys.
  *
- * <p>Used only for files that {@link QuickShape} does not accept. The dialect contains only the keywords that the
+ * <p>Used only for files that {@link FastSchemaCheck} does not accept. The dialect contains only the keywords that the
  * schema uses, because building the validator is slow.
  */
 final class VersionedSchema {

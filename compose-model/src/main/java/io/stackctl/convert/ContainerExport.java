@@ -49,7 +49,7 @@ final class ContainerExport {
     /** Writes every key, and warns about the keys that {@code docker stack} rejects. */
     private void access() {
         var access = spec.access();
-        Bodies.texts(
+        JsonFields.texts(
                 body,
                 "devices",
                 access.devices().stream()
@@ -62,7 +62,7 @@ final class ContainerExport {
         access.namespaces().ipc().ifPresent(ipc -> body.put("ipc", ipc));
         access.namespaces().user().ifPresent(user -> body.put("userns_mode", user));
         access.cgroupParent().ifPresent(parent -> body.put("cgroup_parent", parent));
-        Bodies.texts(body, "device_cgroup_rules", access.deviceRules());
+        JsonFields.texts(body, "device_cgroup_rules", access.deviceRules());
         access.namespaces().cgroup().ifPresent(cgroup -> body.put("cgroup", cgroup));
         access.namespaces().uts().ifPresent(uts -> body.put("uts", uts));
         access.runtime().ifPresent(runtime -> body.put("runtime", runtime));
@@ -85,8 +85,8 @@ final class ContainerExport {
 
     private void command() {
         Command command = spec.command();
-        Bodies.texts(body, "entrypoint", command.entrypoint());
-        Bodies.texts(body, "command", command.arguments());
+        JsonFields.texts(body, "entrypoint", command.entrypoint());
+        JsonFields.texts(body, "command", command.arguments());
         if (!command.environment().isEmpty()) {
             var environment = body.putObject("environment");
             command.environment().stream()
@@ -99,17 +99,17 @@ final class ContainerExport {
         command.workingDirectory().ifPresent(folder -> body.put("working_dir", folder));
         command.user().ifPresent(user -> body.put("user", user));
         if (!command.groups().isEmpty()) {
-            Bodies.texts(body, "group_add", command.groups());
+            JsonFields.texts(body, "group_add", command.groups());
             warn.accept("docker stack rejects the key `group_add`");
         }
-        Bodies.flag(body, "tty", command.tty());
-        Bodies.flag(body, "stdin_open", command.openStdin());
+        JsonFields.flag(body, "tty", command.tty());
+        JsonFields.flag(body, "stdin_open", command.openStdin());
         command.init().ifPresent(init -> body.put("init", init.booleanValue()));
         spec.stopSignal().ifPresent(signal -> body.put("stop_signal", signal));
         if (!spec.stopGrace().equals(Defaults.STOP_GRACE)) {
             body.put("stop_grace_period", GoDurations.print(spec.stopGrace()));
         }
-        Bodies.pairs(body, "labels", new Scope(names.stack()).own(spec.labels()));
+        JsonFields.pairs(body, "labels", new Scope(names.stack()).own(spec.labels()));
     }
 
     private static void variable(ObjectNode environment, String variable) {
@@ -139,7 +139,7 @@ final class ContainerExport {
     /** Removes duplicates, which the schema rejects. */
     private void once(String key, List<String> texts) {
         var distinct = texts.stream().distinct().toList();
-        Bodies.texts(body, key, distinct);
+        JsonFields.texts(body, key, distinct);
         if (distinct.size() < texts.size()) {
             warn.accept("duplicate entries in `" + key + "` are omitted");
         }
@@ -184,7 +184,7 @@ final class ContainerExport {
                 volume.name().ifPresent(name -> one.put("source", names.of(name)));
                 if (volume.noCopy() || volume.subpath().isPresent()) {
                     var options = one.putObject("volume");
-                    Bodies.flag(options, "nocopy", volume.noCopy());
+                    JsonFields.flag(options, "nocopy", volume.noCopy());
                     volume.subpath().ifPresent(subpath -> options.put("subpath", subpath));
                 }
             }
@@ -197,7 +197,7 @@ final class ContainerExport {
             case MountSpec.NamedPipe pipe -> one.put("type", "npipe").put("source", pipe.source());
         }
         one.put("target", mount.target());
-        Bodies.flag(one, "read_only", mount.readOnly());
+        JsonFields.flag(one, "read_only", mount.readOnly());
     }
 
     private void files(String key, List<FileReference> references) {
@@ -223,7 +223,7 @@ final class ContainerExport {
             health.put("disable", true);
             return;
         }
-        Bodies.texts(health, "test", check.test());
+        JsonFields.texts(health, "test", check.test());
         time(health, "interval", check.interval());
         time(health, "timeout", check.timeout());
         time(health, "start_period", check.startPeriod());
@@ -236,9 +236,9 @@ final class ContainerExport {
     }
 
     private void privileges(Privileges privileges) {
-        Bodies.texts(body, "cap_add", privileges.capabilitiesAdded());
-        Bodies.texts(body, "cap_drop", privileges.capabilitiesDropped());
-        Bodies.pairs(body, "sysctls", privileges.sysctls());
+        JsonFields.texts(body, "cap_add", privileges.capabilitiesAdded());
+        JsonFields.texts(body, "cap_drop", privileges.capabilitiesDropped());
+        JsonFields.pairs(body, "sysctls", privileges.sysctls());
         if (!privileges.ulimits().isEmpty()) {
             var limits = body.putObject("ulimits");
             privileges
@@ -247,9 +247,9 @@ final class ContainerExport {
                             .put("soft", limit.soft())
                             .put("hard", limit.hard()));
         }
-        Bodies.flag(body, "read_only", privileges.readOnlyRoot());
-        Bodies.flag(body, "privileged", privileges.privileged());
-        Bodies.texts(body, "security_opt", privileges.securityOptions());
+        JsonFields.flag(body, "read_only", privileges.readOnlyRoot());
+        JsonFields.flag(body, "privileged", privileges.privileged());
+        JsonFields.texts(body, "security_opt", privileges.securityOptions());
         privileges.oomScoreAdjustment().ifPresent(score -> body.put("oom_score_adj", score));
         privileges.isolation().ifPresent(isolation -> body.put("isolation", isolation));
     }
@@ -257,8 +257,8 @@ final class ContainerExport {
     private void logging() {
         spec.logDriver().ifPresent(driver -> {
             var logging = body.putObject("logging");
-            Bodies.text(logging, "driver", driver.name());
-            Bodies.pairs(logging, "options", driver.options());
+            JsonFields.text(logging, "driver", driver.name());
+            JsonFields.pairs(logging, "options", driver.options());
         });
     }
 }

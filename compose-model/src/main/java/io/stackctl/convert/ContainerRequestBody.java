@@ -43,22 +43,22 @@ final class ContainerRequestBody {
 
     private void process() {
         body.put("Image", spec.image());
-        Bodies.pairs(body, "Labels", spec.labels());
-        Bodies.texts(body, "Command", spec.command().entrypoint());
-        Bodies.texts(body, "Args", spec.command().arguments());
+        JsonFields.pairs(body, "Labels", spec.labels());
+        JsonFields.texts(body, "Command", spec.command().entrypoint());
+        JsonFields.texts(body, "Args", spec.command().arguments());
         spec.naming().hostname().ifPresent(name -> body.put("Hostname", name));
-        Bodies.texts(body, "Env", spec.command().environment());
+        JsonFields.texts(body, "Env", spec.command().environment());
         spec.command().workingDirectory().ifPresent(directory -> body.put("Dir", directory));
         spec.command().user().ifPresent(user -> body.put("User", user));
-        Bodies.flag(body, "TTY", spec.command().tty());
-        Bodies.flag(body, "OpenStdin", spec.command().openStdin());
+        JsonFields.flag(body, "TTY", spec.command().tty());
+        JsonFields.flag(body, "OpenStdin", spec.command().openStdin());
         spec.command().init().ifPresent(init -> body.put("Init", init));
         spec.stopSignal().ifPresent(signal -> body.put("StopSignal", signal));
         written.command()
                 .stopGracePeriod()
                 .ifPresent(_ -> body.put("StopGracePeriod", spec.stopGrace().toNanos()));
         spec.healthcheck().ifPresent(this::healthcheck);
-        Bodies.texts(
+        JsonFields.texts(
                 body,
                 "Hosts",
                 spec.naming().hosts().stream()
@@ -66,27 +66,27 @@ final class ContainerRequestBody {
                         .toList());
         if (!spec.naming().servers().isEmpty() || !spec.naming().search().isEmpty()) {
             ObjectNode dns = body.putObject("DNSConfig");
-            Bodies.texts(dns, "Nameservers", spec.naming().servers());
-            Bodies.texts(dns, "Search", spec.naming().search());
+            JsonFields.texts(dns, "Nameservers", spec.naming().servers());
+            JsonFields.texts(dns, "Search", spec.naming().search());
         }
     }
 
     private void healthcheck(Healthcheck check) {
         ObjectNode health = body.putObject("Healthcheck");
-        Bodies.texts(health, "Test", check.test());
-        check.interval().ifPresent(time -> Bodies.number(health, "Interval", time.toNanos()));
-        check.timeout().ifPresent(time -> Bodies.number(health, "Timeout", time.toNanos()));
-        check.startPeriod().ifPresent(time -> Bodies.number(health, "StartPeriod", time.toNanos()));
-        check.startInterval().ifPresent(time -> Bodies.number(health, "StartInterval", time.toNanos()));
-        check.retries().ifPresent(retries -> Bodies.number(health, "Retries", retries));
+        JsonFields.texts(health, "Test", check.test());
+        check.interval().ifPresent(time -> JsonFields.number(health, "Interval", time.toNanos()));
+        check.timeout().ifPresent(time -> JsonFields.number(health, "Timeout", time.toNanos()));
+        check.startPeriod().ifPresent(time -> JsonFields.number(health, "StartPeriod", time.toNanos()));
+        check.startInterval().ifPresent(time -> JsonFields.number(health, "StartInterval", time.toNanos()));
+        check.retries().ifPresent(retries -> JsonFields.number(health, "Retries", retries));
     }
 
     private void privileges() {
-        Bodies.flag(body, "ReadOnly", spec.privileges().readOnlyRoot());
+        JsonFields.flag(body, "ReadOnly", spec.privileges().readOnlyRoot());
         spec.privileges().isolation().ifPresent(isolation -> body.put("Isolation", isolation));
-        Bodies.pairs(body, "Sysctls", spec.privileges().sysctls());
-        Bodies.texts(body, "CapabilityAdd", spec.privileges().capabilitiesAdded());
-        Bodies.texts(body, "CapabilityDrop", spec.privileges().capabilitiesDropped());
+        JsonFields.pairs(body, "Sysctls", spec.privileges().sysctls());
+        JsonFields.texts(body, "CapabilityAdd", spec.privileges().capabilitiesAdded());
+        JsonFields.texts(body, "CapabilityDrop", spec.privileges().capabilitiesDropped());
         if (!spec.privileges().ulimits().isEmpty()) {
             ArrayNode limits = body.putArray("Ulimits");
             spec.privileges()
@@ -145,12 +145,12 @@ final class ContainerRequestBody {
                 case MountSpec.Volume volume -> volume(one, volume);
                 case MountSpec.Tmpfs tmpfs -> {
                     one.put("Type", "tmpfs");
-                    Bodies.number(one.putObject("TmpfsOptions"), "SizeBytes", tmpfs.sizeBytes());
+                    JsonFields.number(one.putObject("TmpfsOptions"), "SizeBytes", tmpfs.sizeBytes());
                 }
                 case MountSpec.NamedPipe pipe -> one.put("Type", "npipe").put("Source", pipe.source());
             }
             one.put("Target", mount.target());
-            Bodies.flag(one, "ReadOnly", mount.readOnly());
+            JsonFields.flag(one, "ReadOnly", mount.readOnly());
         });
     }
 
@@ -158,13 +158,13 @@ final class ContainerRequestBody {
         body.put("Type", "volume");
         volume.name().ifPresent(name -> body.put("Source", name));
         ObjectNode options = body.putObject("VolumeOptions");
-        Bodies.flag(options, "NoCopy", volume.noCopy());
+        JsonFields.flag(options, "NoCopy", volume.noCopy());
         volume.subpath().ifPresent(subpath -> options.put("Subpath", subpath));
-        Bodies.pairs(options, "Labels", volume.labels());
+        JsonFields.pairs(options, "Labels", volume.labels());
         volume.driver().ifPresent(driver -> {
             ObjectNode config = options.putObject("DriverConfig");
-            Bodies.text(config, "Name", driver.name());
-            Bodies.pairs(config, "Options", driver.options());
+            JsonFields.text(config, "Name", driver.name());
+            JsonFields.pairs(config, "Options", driver.options());
         });
     }
 

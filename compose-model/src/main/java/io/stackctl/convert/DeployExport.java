@@ -29,7 +29,7 @@ final class DeployExport {
         export.mode();
         var labels = scope.own(spec.labels());
         labels.remove(Scope.IMAGE_LABEL, ContainerExport.image(spec));
-        Bodies.pairs(export.body, "labels", labels);
+        JsonFields.pairs(export.body, "labels", labels);
         if (spec.endpointMode() != Defaults.ENDPOINT_MODE) {
             export.body.put("endpoint_mode", word(spec.endpointMode()));
         }
@@ -73,7 +73,7 @@ final class DeployExport {
         if (!limit.equals(Resources.NONE.limit())) {
             var limits = body.withObject("/resources/limits");
             amounts(limits, limit.nanoCpus(), limit.memoryBytes());
-            Bodies.number(limits, "pids", limit.pids());
+            JsonFields.number(limits, "pids", limit.pids());
         }
         var reservation = resources.reservation();
         if (!reservation.isNone()) {
@@ -110,7 +110,7 @@ final class DeployExport {
         var policy = body.putObject("restart_policy");
         policy.put("condition", word(restart.condition()));
         policy.put("delay", GoDurations.print(restart.delay()));
-        Bodies.number(policy, "max_attempts", restart.maxAttempts());
+        JsonFields.number(policy, "max_attempts", restart.maxAttempts());
         if (!restart.window().isZero()) {
             policy.put("window", GoDurations.print(restart.window()));
         }
@@ -118,14 +118,14 @@ final class DeployExport {
 
     private void placement(Placement placement) {
         var all = JsonNodeFactory.instance.objectNode();
-        Bodies.texts(
+        JsonFields.texts(
                 all,
                 "constraints",
                 placement.constraints().stream().map(Object::toString).toList());
         placement
                 .preferences()
                 .forEach(spread -> all.withArray("/preferences").addObject().put("spread", spread));
-        Bodies.number(all, "max_replicas_per_node", placement.maxReplicasPerNode());
+        JsonFields.number(all, "max_replicas_per_node", placement.maxReplicasPerNode());
         if (!all.isEmpty()) {
             body.set("placement", all);
         }

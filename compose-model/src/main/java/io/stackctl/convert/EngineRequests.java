@@ -89,11 +89,11 @@ public final class EngineRequests {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("Name", network.name());
         body.put("Driver", network.driver());
-        Bodies.pairs(body, "Options", network.driverOptions());
+        JsonFields.pairs(body, "Options", network.driverOptions());
         body.put("Internal", network.internal());
         body.put("Attachable", network.attachable());
-        Bodies.flag(body, "EnableIPv6", network.ipv6().isPresent());
-        Bodies.pairs(body, "Labels", network.labels());
+        JsonFields.flag(body, "EnableIPv6", network.ipv6().isPresent());
+        JsonFields.pairs(body, "Labels", network.labels());
         Optional.ofNullable(byName(file.networks(), written -> scope.name(written.key(), written.name()))
                         .get(network.name()))
                 .filter(written ->
@@ -121,7 +121,7 @@ public final class EngineRequests {
                 .ifPresent(written -> written.driver().ifPresent(driver -> {
                     ObjectNode named = body.putObject("Driver");
                     named.put("Name", driver.value());
-                    Bodies.pairs(named, "Options", written.driverOptions());
+                    JsonFields.pairs(named, "Options", written.driverOptions());
                 }));
         secret.templating().ifPresent(templating -> body.putObject("Templating").put("Name", templating));
         return body;
@@ -136,7 +136,7 @@ public final class EngineRequests {
     private static ObjectNode content(String name, SortedMap<String, String> labels, List<FileContent> contents) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("Name", name);
-        Bodies.pairs(body, "Labels", labels);
+        JsonFields.pairs(body, "Labels", labels);
         contents.stream()
                 .filter(content -> content.name().equals(name))
                 .forEach(content -> body.put("Data", Base64.getEncoder().encodeToString(content.bytes())));

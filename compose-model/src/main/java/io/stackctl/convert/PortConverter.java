@@ -24,8 +24,8 @@ final class PortConverter {
         return new PortSpec(
                 port.target().orElse(0L).intValue(),
                 port.published().map(Long::intValue).filter(published -> published != 0),
-                Words.constant(List.of(PortSpec.Protocol.values()), port.protocol(), Defaults.PROTOCOL),
-                Words.constant(List.of(PortSpec.PublishMode.values()), port.mode(), Defaults.PUBLISH_MODE),
+                EnumKeywords.constant(List.of(PortSpec.Protocol.values()), port.protocol(), Defaults.PROTOCOL),
+                EnumKeywords.constant(List.of(PortSpec.PublishMode.values()), port.mode(), Defaults.PUBLISH_MODE),
                 port.hostAddress().filter(address -> !isAny(address)),
                 port.park().map(Located::value),
                 port.proxyProtocol().isPresent());

@@ -23,9 +23,9 @@ final class RequestAdditions {
                     i,
                     spec.container().mounts().get(i));
         }
-        Bodies.texts(container, "Groups", spec.container().command().groups());
+        JsonFields.texts(container, "Groups", spec.container().command().groups());
         if (!spec.container().naming().options().isEmpty()) {
-            Bodies.texts(
+            JsonFields.texts(
                     container.withObjectProperty("DNSConfig"),
                     "Options",
                     spec.container().naming().options());
@@ -50,9 +50,9 @@ final class RequestAdditions {
         ObjectNode body = mounts.get(index) instanceof ObjectNode present ? present : mounts.addObject();
         if (mount instanceof MountSpec.Tmpfs tmpfs) {
             body.put("Type", "tmpfs").put("Target", tmpfs.target());
-            Bodies.flag(body, "ReadOnly", tmpfs.readOnly());
+            JsonFields.flag(body, "ReadOnly", tmpfs.readOnly());
             ObjectNode options = body.withObjectProperty("TmpfsOptions");
-            Bodies.number(options, "SizeBytes", tmpfs.sizeBytes());
+            JsonFields.number(options, "SizeBytes", tmpfs.sizeBytes());
             tmpfs.mode().ifPresent(mode -> options.put("Mode", mode));
         } else if (mount instanceof MountSpec.Bind bind && bind.createSource()) {
             body.withObjectProperty("BindOptions").put("CreateMountpoint", true);

@@ -32,8 +32,8 @@ final class RolloutConverter {
                 given.maxFailureRatio()
                         .map(ratio -> Math.clamp(ratio.value(), 0, 1))
                         .orElse(standard.maxFailureRatio()),
-                Words.constant(List.of(Rollout.OnFailure.values()), given.failureAction(), standard.onFailure()),
-                Words.constant(List.of(Rollout.Order.values()), given.order(), standard.order()));
+                EnumKeywords.constant(List.of(Rollout.OnFailure.values()), given.failureAction(), standard.onFailure()),
+                EnumKeywords.constant(List.of(Rollout.Order.values()), given.order(), standard.order()));
     }
 
     /** Uses {@code deploy.restart_policy}, then the legacy {@code restart}, then the default. */
@@ -51,7 +51,7 @@ final class RolloutConverter {
     private static Restart restart(Deploy.RestartPolicy policy) {
         Restart standard = Defaults.RESTART;
         return new Restart(
-                Words.constant(
+                EnumKeywords.constant(
                         List.of(Restart.Condition.values()),
                         policy.condition().map(RestartConditions::canonical),
                         standard.condition()),

@@ -62,7 +62,7 @@ final class ServiceConverter {
                 placement(deploy.placement(), service.access()),
                 networks.attachments(service),
                 ports(service),
-                Words.constant(List.of(EndpointMode.values()), deploy.endpointMode(), Defaults.ENDPOINT_MODE),
+                EnumKeywords.constant(List.of(EndpointMode.values()), deploy.endpointMode(), Defaults.ENDPOINT_MODE),
                 pace(service.pace()),
                 dependencies(service),
                 0,
@@ -164,7 +164,7 @@ final class ServiceConverter {
         return Optional.of(new Schedule(
                 given.cron().value().strip(),
                 given.timezone().map(Located::value).orElse(Schedule.DEFAULT_ZONE),
-                Words.constant(List.of(Schedule.Overlap.values()), given.overlap(), Schedule.Overlap.SKIP),
+                EnumKeywords.constant(List.of(Schedule.Overlap.values()), given.overlap(), Schedule.Overlap.SKIP),
                 given.keep().map(keep -> Integer.parseInt(keep.value())).orElse(Schedule.DEFAULT_KEEP)));
     }
 

@@ -72,9 +72,9 @@ final class ServiceExport {
         if (!aliases.isEmpty() && aliases.getLast().equals(key)) {
             aliases.removeLast();
         }
-        Bodies.texts(network, "aliases", aliases);
+        JsonFields.texts(network, "aliases", aliases);
         attachment.address().ifPresent(address -> network.put("ipv4_address", address.toString()));
-        Bodies.pairs(network, "driver_opts", attachment.driverOptions());
+        JsonFields.pairs(network, "driver_opts", attachment.driverOptions());
         return network;
     }
 
@@ -124,7 +124,7 @@ final class ServiceExport {
             body.put("x-progress-deadline", GoDurations.print(spec.pace().progressDeadline()));
         }
         spec.pace().lease().ifPresent(lease -> body.put("x-lease", GoDurations.print(lease.time())));
-        Bodies.texts(body, "x-pre-deploy", spec.preDeploy());
+        JsonFields.texts(body, "x-pre-deploy", spec.preDeploy());
         spec.schedule()
                 .ifPresent(schedule -> body.putObject("x-schedule")
                         .put("cron", schedule.cron())
@@ -144,7 +144,7 @@ final class ServiceExport {
     /** Uses the list form where possible, because {@code docker stack} accepts no other. */
     private void dependencies(Dependencies dependencies) {
         if (dependencies.on().values().stream().allMatch(condition -> condition == Condition.STARTED)) {
-            Bodies.texts(body, "depends_on", List.copyOf(dependencies.on().keySet()));
+            JsonFields.texts(body, "depends_on", List.copyOf(dependencies.on().keySet()));
             return;
         }
         warn("docker stack rejects conditions in `depends_on`");

@@ -44,7 +44,7 @@ final class ServiceRequest {
     private ObjectNode body() {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("Name", spec.name());
-        Bodies.pairs(body, "Labels", spec.labels());
+        JsonFields.pairs(body, "Labels", spec.labels());
         ObjectNode task = body.putObject("TaskTemplate");
         task.set("ContainerSpec", ContainerRequestBody.of(spec.container(), written, configNames));
         task.set("Resources", resources());
@@ -53,8 +53,8 @@ final class ServiceRequest {
         networks(task);
         spec.container().logDriver().ifPresent(driver -> {
             ObjectNode log = task.putObject("LogDriver");
-            Bodies.text(log, "Name", driver.name());
-            Bodies.pairs(log, "Options", driver.options());
+            JsonFields.text(log, "Name", driver.name());
+            JsonFields.pairs(log, "Options", driver.options());
         });
         task.put("ForceUpdate", spec.forceUpdate());
         body.set("Mode", mode());
@@ -90,15 +90,15 @@ final class ServiceRequest {
         ObjectNode resources = JsonNodeFactory.instance.objectNode();
         deploy.limits().ifPresent(_ -> {
             ObjectNode limits = resources.putObject("Limits");
-            Bodies.number(limits, "NanoCPUs", spec.resources().limit().nanoCpus());
-            Bodies.number(limits, "MemoryBytes", spec.resources().limit().memoryBytes());
-            Bodies.number(limits, "Pids", spec.resources().limit().pids());
+            JsonFields.number(limits, "NanoCPUs", spec.resources().limit().nanoCpus());
+            JsonFields.number(limits, "MemoryBytes", spec.resources().limit().memoryBytes());
+            JsonFields.number(limits, "Pids", spec.resources().limit().pids());
         });
         deploy.reservations().ifPresent(given -> {
             ObjectNode reservations = resources.putObject("Reservations");
-            Bodies.number(
+            JsonFields.number(
                     reservations, "NanoCPUs", spec.resources().reservation().nanoCpus());
-            Bodies.number(
+            JsonFields.number(
                     reservations, "MemoryBytes", spec.resources().reservation().memoryBytes());
             if (!given.generic().isEmpty()) {
                 ArrayNode generic = reservations.putArray("GenericResources");
@@ -138,7 +138,7 @@ final class ServiceRequest {
 
     private ObjectNode placement() {
         ObjectNode placement = JsonNodeFactory.instance.objectNode();
-        Bodies.texts(
+        JsonFields.texts(
                 placement,
                 "Constraints",
                 deploy.placement().constraints().stream().map(Located::value).toList());
@@ -149,7 +149,7 @@ final class ServiceRequest {
                     .forEach(spread ->
                             preferences.addObject().putObject("Spread").put("SpreadDescriptor", spread));
         }
-        Bodies.number(placement, "MaxReplicas", spec.placement().maxReplicasPerNode());
+        JsonFields.number(placement, "MaxReplicas", spec.placement().maxReplicasPerNode());
         return placement;
     }
 
@@ -158,19 +158,19 @@ final class ServiceRequest {
         spec.networks().forEach(attachment -> {
             ObjectNode network = networks.addObject();
             network.put("Target", attachment.network());
-            Bodies.texts(network, "Aliases", attachment.aliases());
-            Bodies.pairs(network, "DriverOpts", attachment.driverOptions());
+            JsonFields.texts(network, "Aliases", attachment.aliases());
+            JsonFields.pairs(network, "DriverOpts", attachment.driverOptions());
         });
     }
 
     private static ObjectNode rollout(Rollout rollout, Deploy.Rollout given) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("Parallelism", rollout.parallelism());
-        Bodies.number(body, "Delay", rollout.delay().toNanos());
-        given.failureAction().ifPresent(action -> Bodies.text(body, "FailureAction", action.value()));
+        JsonFields.number(body, "Delay", rollout.delay().toNanos());
+        given.failureAction().ifPresent(action -> JsonFields.text(body, "FailureAction", action.value()));
         given.monitor()
                 .ifPresent(monitor ->
-                        Bodies.number(body, "Monitor", monitor.value().toNanos()));
+                        JsonFields.number(body, "Monitor", monitor.value().toNanos()));
         // The API uses single precision; a float prints 0.1 as 0.1.
         body.put(
                 "MaxFailureRatio",
@@ -186,7 +186,7 @@ final class ServiceRequest {
         ObjectNode endpoint = JsonNodeFactory.instance.objectNode();
         deploy.endpointMode()
                 .ifPresent(mode -> endpoint.put("Mode", mode.value().toLowerCase(Locale.ROOT)));
-        List<Port> ports = PeerSort.sorted(
+        List<Port> ports = GoSort.sorted(
                 written.ports(),
                 Comparator.comparingLong(port -> port.published().orElse(0L)));
         if (!ports.isEmpty()) {
@@ -194,8 +194,8 @@ final class ServiceRequest {
             ports.forEach(port -> {
                 ObjectNode one = array.addObject();
                 port.protocol().ifPresent(protocol -> one.put("Protocol", protocol.value()));
-                Bodies.number(one, "TargetPort", port.target().orElse(0L));
-                Bodies.number(one, "PublishedPort", port.published().orElse(0L));
+                JsonFields.number(one, "TargetPort", port.target().orElse(0L));
+                JsonFields.number(one, "PublishedPort", port.published().orElse(0L));
                 port.mode().ifPresent(mode -> one.put("PublishMode", mode.value()));
                 port.hostAddress().ifPresent(address -> one.put("HostIP", address));
             });

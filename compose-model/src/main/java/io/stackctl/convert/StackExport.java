@@ -119,11 +119,11 @@ public final class StackExport {
         if (!network.driver().equals(Defaults.NETWORK_DRIVER)) {
             body.put("driver", network.driver());
         }
-        Bodies.pairs(body, "driver_opts", network.driverOptions());
-        Bodies.flag(body, "internal", network.internal());
-        Bodies.flag(body, "attachable", network.attachable());
-        Bodies.pairs(body, "labels", scope.own(network.labels()));
-        Bodies.flag(body, "enable_ipv6", network.ipv6().isPresent());
+        JsonFields.pairs(body, "driver_opts", network.driverOptions());
+        JsonFields.flag(body, "internal", network.internal());
+        JsonFields.flag(body, "attachable", network.attachable());
+        JsonFields.pairs(body, "labels", scope.own(network.labels()));
+        JsonFields.flag(body, "enable_ipv6", network.ipv6().isPresent());
         var subnets = Stream.concat(
                         network.pools().stream().map(pool -> pool.subnet().toString()),
                         network.ipv6().flatMap(NetworkSpec.Ipv6Pool::subnet).map(Ipv6Subnet::toString).stream())
@@ -178,10 +178,10 @@ public final class StackExport {
         }
         names.tell(body, name);
         volume.driver().ifPresent(driver -> {
-            Bodies.text(body, "driver", driver.name());
-            Bodies.pairs(body, "driver_opts", driver.options());
+            JsonFields.text(body, "driver", driver.name());
+            JsonFields.pairs(body, "driver_opts", driver.options());
         });
-        Bodies.pairs(body, "labels", scope.own(volume.labels()));
+        JsonFields.pairs(body, "labels", scope.own(volume.labels()));
         return body;
     }
 

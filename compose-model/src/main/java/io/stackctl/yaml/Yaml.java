@@ -86,12 +86,12 @@ public sealed interface Yaml {
      */
     record Mapping(Map<String, Entry> entries, Span span) implements Yaml {
         public Mapping {
-            entries = FewEntries.copyOf(entries);
+            entries = SmallEntryMap.copyOf(entries);
         }
 
         /** For duplicate names, the last entry wins and takes the position of the first. */
         public static Mapping of(Collection<Entry> entries, Span span) {
-            return new Mapping(FewEntries.of(entries), span);
+            return new Mapping(SmallEntryMap.of(entries), span);
         }
 
         public Optional<Yaml> get(String key) {

@@ -70,7 +70,7 @@ final class Ipv6Check {
         return Owners.network(state, asked.name())
                         .filter(live -> live.spec().ipv6().isEmpty())
                         .isPresent()
-                && !Users.of(state).ofNetwork(asked.name()).isEmpty();
+                && !ObjectUsage.of(state).ofNetwork(asked.name()).isEmpty();
     }
 
     /** The warning, if any, for a network that requests IPv6. */

@@ -88,7 +88,7 @@ final class NetworkPlanner {
             return;
         }
         // This deploy replaces the stack's pre-deploy jobs and its release.
-        var users = Users.of(draft.state())
+        var users = ObjectUsage.of(draft.state())
                 .except(service -> service.preDeploy() && draft.owns(service.stack()), draft.stackId())
                 .ofNetwork(live.name());
         if (!users.isEmpty()) {

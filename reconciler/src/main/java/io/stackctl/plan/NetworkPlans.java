@@ -90,7 +90,7 @@ public final class NetworkPlans {
         if (live.stack().isEmpty() && live.name().equals(NetworkSpec.INGRESS)) {
             return new Outcome.Refused(new Refusal.Predefined(live.name(), Refusal.Predefined.Wish.REMOVE));
         }
-        var users = Users.of(state).ofNetwork(live.name());
+        var users = ObjectUsage.of(state).ofNetwork(live.name());
         if (!users.isEmpty()) {
             return new Outcome.Refused(new Refusal.InUse(Subject.of(live), users));
         }

@@ -82,7 +82,7 @@ final class PreDeploys {
             var spec = RunOnce.like(source, freeName(source.name(), taken), command, new Mode.ReplicatedJob(1, 1))
                     .withDependencies(dependencies.awaitedBy(planned.after().spec()));
             var job = draft.newService(
-                            draft.newKey(), spec, ServiceMove.of(draft).rolling(spec))
+                            draft.newKey(), spec, ServiceTransition.of(draft).rolling(spec))
                     .asPreDeploy();
             changes.add(new Change.PutSpec(job.spec(), spec));
             changes.add(new Change.PutService(job));

@@ -48,7 +48,7 @@ public final class Pruning {
             if (!network.removing()
                     && revision.isPresent()
                     && !needed(state, network)
-                    && Users.of(after).ofNetwork(network.name()).isEmpty()) {
+                    && ObjectUsage.of(after).ofNetwork(network.name()).isEmpty()) {
                 changes.add(new Change.PutNetwork(network.onTheWayOut()));
             }
         }

@@ -50,7 +50,7 @@ final class RevisionPlanner {
         draft.put(PlannedService.changed(state, live, start ? back.started(back.progress(), now) : back, spec));
         draft.steps.add(
                 start && live.stopped()
-                        ? Starts.step(state, live, running, spec)
+                        ? ServiceStartStep.step(state, live, running, spec)
                         : new PlanStep.Change(
                                 Subject.of(live),
                                 SpecDiff.between(running, spec).fields(),
@@ -62,7 +62,7 @@ final class RevisionPlanner {
         if (start && live.stopped()) {
             var spec = state.spec(live);
             draft.put(PlannedService.changed(state, live, live.started(rollback(spec, why), now), spec));
-            draft.steps.add(Starts.step(state, live, spec, spec));
+            draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         }

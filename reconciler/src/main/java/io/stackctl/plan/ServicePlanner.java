@@ -15,12 +15,12 @@ import java.util.List;
 final class ServicePlanner {
     private final PlanDraft draft;
     private final References references;
-    private final ServiceMove move;
+    private final ServiceTransition move;
 
     ServicePlanner(PlanDraft draft, References references) {
         this.draft = draft;
         this.references = references;
-        this.move = ServiceMove.of(draft);
+        this.move = ServiceTransition.of(draft);
     }
 
     void plan() {
@@ -69,7 +69,7 @@ final class ServicePlanner {
             change(live, running, wanted);
         } else if (move.starts(live)) {
             draft.put(PlannedService.changed(draft.state(), live, move.started(live, wanted), wanted));
-            draft.steps.add(Starts.step(draft.state(), live, running, wanted));
+            draft.steps.add(ServiceStartStep.step(draft.state(), live, running, wanted));
         } else if (move.resumes(live, wanted)) {
             draft.put(PlannedService.changed(draft.state(), live, move.resumed(live, wanted), wanted));
             draft.steps.add(new PlanStep.Change(Subject.of(live), List.of(), new Effect.Resumed()));
@@ -84,7 +84,7 @@ final class ServicePlanner {
         draft.put(PlannedService.changed(draft.state(), live, moved, wanted));
         draft.steps.add(
                 move.starts(live)
-                        ? Starts.step(draft.state(), live, running, wanted)
+                        ? ServiceStartStep.step(draft.state(), live, running, wanted)
                         : new PlanStep.Change(
                                 Subject.of(live),
                                 SpecDiff.between(running, wanted).fields(),

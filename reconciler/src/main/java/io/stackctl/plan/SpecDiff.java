@@ -60,7 +60,7 @@ public record SpecDiff(List<FieldChange> fields) {
 
     private static boolean hides(Optional<Fields.Field> field) {
         return field.isPresent()
-                && Secrecy.hides(field.get().name(), field.get().text());
+                && SecretMasking.hides(field.get().name(), field.get().text());
     }
 
     public boolean isEmpty() {

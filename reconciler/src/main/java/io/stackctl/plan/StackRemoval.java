@@ -124,9 +124,9 @@ public final class StackRemoval {
         }
     }
 
-    private Users others() {
+    private ObjectUsage others() {
         // By name: an earlier stack of this name may still be stopping, with objects of its own.
-        return Users.of(state)
+        return ObjectUsage.of(state)
                 .except(
                         service -> Owners.name(state, service.stack()).equals(Optional.of(stack.name()))
                                 || Owners.isRunOf(state, service, stack),

@@ -18,7 +18,7 @@ public final class WaitingRevision {
     private final Release release;
     private final ClusterState state;
     private final RevisionPlanner planner;
-    private final ServiceMove move;
+    private final ServiceTransition move;
 
     private WaitingRevision(Release release, boolean whole, Instant now, Birth born) {
         this.release = release;
@@ -31,7 +31,7 @@ public final class WaitingRevision {
         var context = new PlanContext(now, none, "", "", Optional.empty());
         this.planner = new RevisionPlanner(
                 PlanDraft.ofRevision(state, release.stack(), new DeployOptions(whole, true), context), born);
-        this.move = new ServiceMove(
+        this.move = new ServiceTransition(
                 state,
                 true,
                 release.revision().rest().flatMap(StackRevision.Rest::canary).filter(_ -> whole),

@@ -37,7 +37,7 @@ final class Allocator implements Stage {
         }
         for (var service : draft.services()) {
             if (!service.removing()) {
-                OwnAddresses.give(draft, service);
+                VirtualIpAllocator.give(draft, service);
             }
         }
     }

@@ -34,9 +34,9 @@ final class Canary {
     }
 
     private static boolean has(Draft draft, Service service, Place place) {
-        return place.staying().stream().anyMatch(task -> !Outdated.is(draft, service, task))
+        return place.staying().stream().anyMatch(task -> !OutdatedTasks.is(draft, service, task))
                 || place.givenUp()
-                        .filter(task -> !Outdated.is(draft, service, task))
+                        .filter(task -> !OutdatedTasks.is(draft, service, task))
                         .isPresent();
     }
 }

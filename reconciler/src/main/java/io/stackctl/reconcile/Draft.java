@@ -36,8 +36,8 @@ final class Draft {
     private final Ids ids;
     private final Agenda agenda;
     private final Edits edits = new Edits();
-    private final Wakes wakes = new Wakes();
-    private final TreeMap<ServiceId, Roster> rosters = new TreeMap<>();
+    private final WakeConditions wakes = new WakeConditions();
+    private final TreeMap<ServiceId, SlotIndex> rosters = new TreeMap<>();
     private Optional<Revision> followed = Optional.empty();
     private final AddressBook addresses = new AddressBook();
     private final NetworkNames networks;
@@ -156,9 +156,9 @@ final class Draft {
         return services;
     }
 
-    Roster roster(Service service) {
+    SlotIndex roster(Service service) {
         return rosters.computeIfAbsent(
-                service.id(), id -> Roster.of(state.tasks().of(id)));
+                service.id(), id -> SlotIndex.of(state.tasks().of(id)));
     }
 
     ServiceSpec spec(Service service) {
@@ -219,7 +219,7 @@ final class Draft {
 
     Revision followed() {
         if (followed.isEmpty()) {
-            followed = Optional.of(Sights.of(before, observed).followed());
+            followed = Optional.of(NodeSyncProgress.of(before, observed).followed());
         }
         return followed.get();
     }
@@ -281,7 +281,7 @@ final class Draft {
         wakes.keepAwake(service.id());
     }
 
-    Wakes wakes() {
+    WakeConditions wakes() {
         return wakes;
     }
 

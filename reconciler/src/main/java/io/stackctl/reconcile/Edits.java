@@ -25,18 +25,18 @@ import java.util.TreeSet;
  * Tracks the keys that a draft has written. The reconciler never creates nodes, secrets, configs or request results.
  */
 final class Edits {
-    private final Touched<StackId, Stack> stacks = new Touched<>(Change.PutStack::new, Change.RemoveStack::new);
-    private final Touched<ServiceId, Service> services =
-            new Touched<>(Change.PutService::new, Change.RemoveService::new);
-    private final Touched<NetworkId, Network> networks =
-            new Touched<>(Change.PutNetwork::new, Change.RemoveNetwork::new);
-    private final Touched<TaskKey, Task> tasks = new Touched<>(Change.PutTask::new, Change.RemoveTask::new);
+    private final ModifiedKeys<StackId, Stack> stacks = new ModifiedKeys<>(Change.PutStack::new, Change.RemoveStack::new);
+    private final ModifiedKeys<ServiceId, Service> services =
+            new ModifiedKeys<>(Change.PutService::new, Change.RemoveService::new);
+    private final ModifiedKeys<NetworkId, Network> networks =
+            new ModifiedKeys<>(Change.PutNetwork::new, Change.RemoveNetwork::new);
+    private final ModifiedKeys<TaskKey, Task> tasks = new ModifiedKeys<>(Change.PutTask::new, Change.RemoveTask::new);
     private final TreeSet<ServiceId> withTasks = new TreeSet<>();
-    private final Touched<SpecKey, ServiceSpec> specs = new Touched<>(Change.PutSpec::new, Change.RemoveSpec::new);
+    private final ModifiedKeys<SpecKey, ServiceSpec> specs = new ModifiedKeys<>(Change.PutSpec::new, Change.RemoveSpec::new);
     private final TreeSet<SecretId> secrets = new TreeSet<>();
     private final TreeSet<ConfigId> configs = new TreeSet<>();
-    private final Touched<ServiceId, ServiceLogins> logins =
-            new Touched<>(Change.PutLogins::new, Change.RemoveLogins::new);
+    private final ModifiedKeys<ServiceId, ServiceLogins> logins =
+            new ModifiedKeys<>(Change.PutLogins::new, Change.RemoveLogins::new);
     private Optional<Revision> answers = Optional.empty();
     private boolean settings;
 

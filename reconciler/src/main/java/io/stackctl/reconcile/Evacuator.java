@@ -38,7 +38,7 @@ final class Evacuator implements Stage {
                 var constraints = draft.spec(service).placement().constraints();
                 var allowed = Constraints.all(constraints);
                 boolean settled = draft.steady() && constraints.isEmpty();
-                var moves = new Moves(draft, service);
+                var moves = new MoveLimiter(draft, service);
                 draft.roster(service)
                         .places()
                         .forEach(place -> replace(draft, service, allowed, settled, moves, place));
@@ -70,7 +70,7 @@ final class Evacuator implements Stage {
 
     /** {@code settled} is true if no node is down or drained and the service has no constraints. */
     private static void replace(
-            Draft draft, Service service, Predicate<Node> allowed, boolean settled, Moves moves, Place place) {
+            Draft draft, Service service, Predicate<Node> allowed, boolean settled, MoveLimiter moves, Place place) {
         if (!(place.slot() instanceof Slot.Replica)) {
             return; // A global task is bound to its node and never moves.
         }
@@ -95,7 +95,7 @@ final class Evacuator implements Stage {
      */
     private static void end(Draft draft, Service service, Predicate<Node> allowed, Task task) {
         if (!draft.lost(task.node()) && mustMove(draft, service, allowed, task)) {
-            draft.put(Leave.of(draft, task, Desired.SHUTDOWN));
+            draft.put(TaskShutdown.of(draft, task, Desired.SHUTDOWN));
         }
     }
 
@@ -117,14 +117,14 @@ final class Evacuator implements Stage {
         if (next.alive()
                 && (draft.lost(next.node()) || stranded(draft, service, next))
                 && Retry.elsewhere(draft.spec(service).restart(), next)) {
-            draft.put(Leave.of(draft, next, Desired.REMOVE));
+            draft.put(TaskShutdown.of(draft, next, Desired.REMOVE));
             return;
         }
         boolean stays = old.alive() && old.node().isPresent() && !mustMove(draft, service, allowed, old);
         boolean waits =
                 next.alive() && next.desired() == Desired.READY && next.after().isPresent();
-        if (stays && waits && !Outdated.is(draft, service, old) && !Outdated.is(draft, service, next)) {
-            draft.put(new Change.PutTask(Leave.of(draft, next, Desired.REMOVE)));
+        if (stays && waits && !OutdatedTasks.is(draft, service, old) && !OutdatedTasks.is(draft, service, next)) {
+            draft.put(new Change.PutTask(TaskShutdown.of(draft, next, Desired.REMOVE)));
         }
     }
 
@@ -138,7 +138,7 @@ final class Evacuator implements Stage {
                 || !node.get().keepsTasks()
                 || (node.get().availability() == Node.Availability.ACTIVE
                         && !allowed.test(node.get())
-                        && !Outdated.is(draft, service, task));
+                        && !OutdatedTasks.is(draft, service, task));
     }
 
     /**

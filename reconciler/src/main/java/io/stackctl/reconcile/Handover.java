@@ -25,7 +25,7 @@ final class Handover {
         var next = staying.getLast();
         for (var old : staying.subList(0, staying.size() - 1)) {
             if (next.alive() && takenOver(draft, service, old, next)) {
-                draft.put(Leave.of(draft, old, Desired.SHUTDOWN));
+                draft.put(TaskShutdown.of(draft, old, Desired.SHUTDOWN));
             }
         }
     }

@@ -17,7 +17,7 @@ final class Jobs {
     /** Removes the tasks of the previous run, because a new spec starts a new run. */
     static void dropOlder(Draft draft, Service service) {
         for (var place : draft.roster(service).places()) {
-            if (place.tasks().stream().allMatch(task -> Outdated.is(draft, service, task))) {
+            if (place.tasks().stream().allMatch(task -> OutdatedTasks.is(draft, service, task))) {
                 Replicator.empty(draft, place);
             }
         }

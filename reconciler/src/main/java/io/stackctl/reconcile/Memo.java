@@ -54,7 +54,7 @@ public final class Memo {
         }
         boolean same = looked.map(before -> sameSurroundings(before, state)).orElse(false);
         // Every write stores a request result, which must not trigger a sweep by itself.
-        var answersAt = OldAnswers.due(state.requests());
+        var answersAt = RequestExpiry.due(state.requests());
         boolean sweeps = !swept.map(before -> sameObjects(before, state)).orElse(false)
                 || sweepAt.map(when -> !observed.now().isBefore(when)).orElse(false)
                 || answersAt.map(when -> !observed.now().isBefore(when)).orElse(false);
@@ -62,10 +62,10 @@ public final class Memo {
             quiet = List.of();
             return new Agenda(state.services().keys().toList(), sweeps, Optional.empty());
         }
-        var followed = Sights.of(state, observed).followed();
+        var followed = NodeSyncProgress.of(state, observed).followed();
         var awake = new ArrayList<ServiceId>();
         var sleeping = new ArrayList<Quiet>(quiet.size());
-        Optional<Instant> wakeAt = sweeps ? Optional.empty() : Wakes.earliest(sweepAt, answersAt);
+        Optional<Instant> wakeAt = sweeps ? Optional.empty() : WakeConditions.earliest(sweepAt, answersAt);
         var tasks = new TasksInOrder(state);
         int next = 0;
         for (var service : state.services()) {
@@ -75,7 +75,7 @@ public final class Memo {
             }
             if (next < quiet.size() && sleeps(quiet.get(next), service, own, followed, observed.now())) {
                 sleeping.add(quiet.get(next));
-                wakeAt = Wakes.earliest(wakeAt, quiet.get(next).wakeAt());
+                wakeAt = WakeConditions.earliest(wakeAt, quiet.get(next).wakeAt());
             } else {
                 awake.add(service.id());
             }

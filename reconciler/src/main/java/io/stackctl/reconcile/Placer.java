@@ -126,7 +126,7 @@ final class Placer implements Stage {
             case Addresses.Given.Missing(var why, var _) -> refuse(draft, service, task, why);
             case Addresses.Given.Changes(var gateways) -> {
                 var changes = new ArrayList<Change>(gateways);
-                changes.add(new Change.PutTask(task.on(node, draft.now(), Reach.placedIn(draft, task))));
+                changes.add(new Change.PutTask(task.on(node, draft.now(), ReachabilityGate.placedIn(draft, task))));
                 if (draft.put(changes)) {
                     Addresses.hold(draft, gateways);
                 }

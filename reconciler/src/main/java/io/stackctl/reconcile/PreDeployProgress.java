@@ -26,7 +26,7 @@ final class PreDeployProgress {
                             + Release.failure(failed.get()).orElseThrow().why());
             return;
         }
-        var born = StackResults.afterThisTick(draft);
+        var born = ReleaseTransitions.afterThisTick(draft);
         var planned = release.jobs().allMatch(Release::succeeded)
                 ? WaitingRevision.plan(release, draft.now(), born)
                 : WaitingRevision.dependencies(release, draft.now(), born);

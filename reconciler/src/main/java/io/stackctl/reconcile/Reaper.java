@@ -20,17 +20,17 @@ final class Reaper implements Stage {
                 remove(draft, service);
             }
         }
-        Leftovers.specs(draft);
+        UnreferencedObjects.specs(draft);
         if (draft.sweeps()) {
-            Leftovers.networks(draft);
-            Leftovers.stacks(draft);
-            Leftovers.contents(draft);
-            UnusedLogins.run(draft);
-            Leftovers.answers(draft);
-            StackResults.run(draft);
+            UnreferencedObjects.networks(draft);
+            UnreferencedObjects.stacks(draft);
+            UnreferencedObjects.contents(draft);
+            UnusedCredentials.run(draft);
+            UnreferencedObjects.answers(draft);
+            ReleaseTransitions.run(draft);
         }
         if (draft.sweeps() || !draft.state().stacks().equals(draft.before().stacks())) {
-            StackResults.undoFailed(draft);
+            ReleaseTransitions.undoFailed(draft);
         }
     }
 

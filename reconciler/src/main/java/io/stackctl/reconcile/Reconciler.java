@@ -59,7 +59,7 @@ public final class Reconciler {
     static Tick result(Agenda agenda, Draft draft) {
         var changes = draft.changes();
         var wakeAt = changes.isEmpty() && !draft.full()
-                ? Wakes.earliest(agenda.wakeAt(), draft.wakes().first())
+                ? WakeConditions.earliest(agenda.wakeAt(), draft.wakes().first())
                 : Optional.of(draft.now());
         return new Tick(changes, wakeAt);
     }

@@ -38,7 +38,7 @@ final class Replacement {
         var changes = new ArrayList<Change>();
         for (var task : place.staying()) {
             if (!stays || !task.equals(old.get())) {
-                changes.add(new Change.PutTask(Leave.of(draft, task, Desired.SHUTDOWN)));
+                changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN)));
             }
         }
         changes.add(new Change.PutTask(TaskFactory.fresh(draft, service, place.slot(), after)));
@@ -49,9 +49,9 @@ final class Replacement {
     static List<Task> notYetNeeded(Draft draft, Service service, Place place) {
         boolean served = place.staying().stream()
                 .anyMatch(task ->
-                        Outdated.is(draft, service, task) && task.alive() && task.serving() instanceof Serving.In);
+                        OutdatedTasks.is(draft, service, task) && task.alive() && task.serving() instanceof Serving.In);
         return place.staying().stream()
-                .filter(task -> served && !Outdated.is(draft, service, task) && !(task.serving() instanceof Serving.In))
+                .filter(task -> served && !OutdatedTasks.is(draft, service, task) && !(task.serving() instanceof Serving.In))
                 .toList();
     }
 
@@ -80,15 +80,15 @@ final class Replacement {
     static void dropUnneeded(Draft draft, Service service) {
         for (var place : draft.roster(service).places()) {
             var staying = place.staying();
-            boolean overtaken = staying.stream().allMatch(task -> Outdated.is(draft, service, task));
-            boolean right = !staying.isEmpty() && !Outdated.is(draft, service, staying.getFirst());
+            boolean overtaken = staying.stream().allMatch(task -> OutdatedTasks.is(draft, service, task));
+            boolean right = !staying.isEmpty() && !OutdatedTasks.is(draft, service, staying.getFirst());
             if (staying.size() < 2 || !(overtaken || right)) {
                 continue;
             }
             var kept = overtaken ? best(place).orElseThrow() : staying.getFirst();
             for (var task : staying) {
-                if (!task.equals(kept) && Outdated.is(draft, service, task)) {
-                    draft.put(Leave.of(draft, task, Desired.SHUTDOWN));
+                if (!task.equals(kept) && OutdatedTasks.is(draft, service, task)) {
+                    draft.put(TaskShutdown.of(draft, task, Desired.SHUTDOWN));
                 }
             }
         }

@@ -30,7 +30,7 @@ final class Replicator implements Stage {
                     service, spec, draft.roster(service).places(), draft.state().nodes());
             slots.surplus().forEach(place -> empty(draft, place));
             if (spec.schedule().isPresent()) {
-                Runs.begin(draft, service, spec.schedule().get());
+                ScheduledRuns.begin(draft, service, spec.schedule().get());
             } else {
                 fill(draft, service, slots.missing(), room(spec.mode(), slots));
             }
@@ -86,7 +86,7 @@ final class Replicator implements Stage {
     static void empty(Draft draft, Place place) {
         var changes = new ArrayList<Change>();
         for (var task : place.tasks()) {
-            var leaving = Leave.of(draft, task, Desired.REMOVE);
+            var leaving = TaskShutdown.of(draft, task, Desired.REMOVE);
             if (!leaving.equals(task)) {
                 changes.add(new Change.PutTask(leaving));
             }

@@ -31,7 +31,7 @@ final class Restarter implements Stage {
     }
 
     private static void mend(Draft draft, Service service, Place place, Task ended) {
-        var closed = new Change.PutTask(Leave.out(ended, Desired.SHUTDOWN));
+        var closed = new Change.PutTask(TaskShutdown.out(ended, Desired.SHUTDOWN));
         var next = covered(place, ended) || superseded(draft, service, place, ended)
                 ? Optional.<Task>empty()
                 : next(draft, service, ended);
@@ -49,7 +49,7 @@ final class Restarter implements Stage {
     private static boolean ranOnce(Draft draft, Service service, Task ended) {
         return ended.phase() == Phase.COMPLETE
                 && draft.spec(service).restart().condition() == Restart.Condition.NONE
-                && !Outdated.is(draft, service, ended);
+                && !OutdatedTasks.is(draft, service, ended);
     }
 
     /**
@@ -58,8 +58,8 @@ final class Restarter implements Stage {
      */
     private static void relieve(Draft draft, Service service, Place place) {
         for (var task : place.tasks()) {
-            if (task.staying() && task.alive() && Outdated.is(draft, service, task)) {
-                draft.put(Leave.of(draft, task, Desired.SHUTDOWN));
+            if (task.staying() && task.alive() && OutdatedTasks.is(draft, service, task)) {
+                draft.put(TaskShutdown.of(draft, task, Desired.SHUTDOWN));
             }
         }
     }
@@ -78,7 +78,7 @@ final class Restarter implements Stage {
     private static boolean superseded(Draft draft, Service service, Place place, Task ended) {
         for (var task : place.tasks()) {
             if (task.staying() && task.alive() && !task.id().equals(ended.id())) {
-                return Outdated.is(draft, service, ended);
+                return OutdatedTasks.is(draft, service, ended);
             }
         }
         return false;
@@ -113,7 +113,7 @@ final class Restarter implements Stage {
                 || ended.born().compareTo(rolling.born()) < 0) {
             return ended.attempts().early(0);
         }
-        int now = Watch.endedEarly(draft, service, rolling, ended) ? 1 : 0;
+        int now = RolloutMonitor.endedEarly(draft, service, rolling, ended) ? 1 : 0;
         return ended.attempts().early(ended.attempts().early() + now);
     }
 }

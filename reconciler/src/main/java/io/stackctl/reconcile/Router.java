@@ -31,7 +31,7 @@ final class Router implements Stage {
             case Serving.In _ -> suspend(draft, service, task);
             case Serving.Leaving(var since, var deadline, var end) -> {
                 if (unreachable(draft, task)) {
-                    draft.put(Leave.out(task, end));
+                    draft.put(TaskShutdown.out(task, end));
                 } else if (since.compareTo(draft.followedEverywhere(service)) <= 0
                         || passed(draft, service, deadline)) {
                     drain(draft, service, task, end);
@@ -39,7 +39,7 @@ final class Router implements Stage {
             }
             case Serving.Draining(var until, var end) -> {
                 if (unreachable(draft, task) || passed(draft, service, until)) {
-                    draft.put(Leave.out(task, end));
+                    draft.put(TaskShutdown.out(task, end));
                 }
             }
             case Serving.Out _ -> {}
@@ -100,7 +100,7 @@ final class Router implements Stage {
     private static void drain(Draft draft, Service service, Task task, Desired end) {
         var until = draft.now().plus(draft.spec(task).pace().drain());
         if (passed(draft, service, until)) {
-            draft.put(Leave.out(task, end));
+            draft.put(TaskShutdown.out(task, end));
         } else {
             draft.put(new Change.PutTask(task.serving(new Serving.Draining(until, end))));
         }

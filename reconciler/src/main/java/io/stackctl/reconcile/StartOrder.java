@@ -155,7 +155,7 @@ final class StartOrder {
                 draft.roster(service).places().stream().filter(Place::inUse).toList();
         if (places.isEmpty()) {
             // Its tasks may be missing only because this tick is full.
-            return !draft.full() && Verdict.expected(draft, service) == 0;
+            return !draft.full() && RolloutOutcome.expected(draft, service) == 0;
         }
         return switch (condition) {
             case STARTED ->
@@ -175,11 +175,11 @@ final class StartOrder {
     private boolean completed(Service service, List<Slot> slots) {
         var done = new TreeSet<Slot>();
         for (var task : draft.state().tasks().of(service.id())) {
-            if (ended(task) && !Outdated.is(draft, service, task)) {
+            if (ended(task) && !OutdatedTasks.is(draft, service, task)) {
                 done.add(task.slot());
             }
         }
-        return done.containsAll(slots) && slots.size() >= Verdict.expected(draft, service);
+        return done.containsAll(slots) && slots.size() >= RolloutOutcome.expected(draft, service);
     }
 
     /** Whether the task's process has started. A task with a health check does not have to be healthy. */

@@ -47,7 +47,7 @@ final class Starter implements Stage {
             var unmet = order.holding(service);
             if (unmet.isPresent()) {
                 hold(draft, service, task, unmet.get().words());
-            } else if (Reach.known(draft, service, task)) {
+            } else if (ReachabilityGate.known(draft, service, task)) {
                 var job = draft.spec(task).mode().job();
                 draft.put(released(draft, task).wanting(job ? Desired.COMPLETE : Desired.RUNNING));
             }

@@ -22,7 +22,7 @@ final class Updater implements Stage {
             }
             if (draft.spec(service).schedule().isPresent()) {
                 // Past and current runs are left alone. The next run uses the new spec.
-                Verdict.atOnce(draft, service).ifPresent(draft::put);
+                RolloutOutcome.atOnce(draft, service).ifPresent(draft::put);
                 continue;
             }
             switch (service.progress()) {
@@ -34,41 +34,41 @@ final class Updater implements Stage {
     }
 
     private static void roll(Draft draft, Service service, Progress.Rolling rolling) {
-        var policy = Watch.policy(draft, service, rolling);
-        var slots = Standings.of(draft, service, rolling);
+        var policy = RolloutMonitor.policy(draft, service, rolling);
+        var slots = SlotRolloutStates.of(draft, service, rolling);
         if (tooManyFailed(draft, service, rolling, policy, slots) && policy.onFailure() != Rollout.OnFailure.CONTINUE) {
-            draft.put(Verdict.failed(draft, service, rolling, policy, slots));
+            draft.put(RolloutOutcome.failed(draft, service, rolling, policy, slots));
             return;
         }
         Replacement.dropUnneeded(draft, service);
         int room = policy.parallelism() == 0
                 ? Integer.MAX_VALUE
-                : policy.parallelism() - slots.count(Standing.Stage.IN_WORK);
+                : policy.parallelism() - slots.count(SlotRolloutState.Stage.IN_WORK);
         int allowed = Canary.room(draft, service);
         replace(
                 draft,
                 service,
                 draft.spec(service).order(policy),
-                slots.at(Standing.Stage.OUTDATED),
+                slots.at(SlotRolloutState.Stage.OUTDATED),
                 Math.min(room, allowed));
-        boolean toCome = slots.count(Standing.Stage.OUTDATED) > 0 && allowed > 0;
-        if (!toCome && slots.count(Standing.Stage.IN_WORK) == 0 && !draft.full()) {
-            Verdict.whenDone(draft, service, rolling, slots)
+        boolean toCome = slots.count(SlotRolloutState.Stage.OUTDATED) > 0 && allowed > 0;
+        if (!toCome && slots.count(SlotRolloutState.Stage.IN_WORK) == 0 && !draft.full()) {
+            RolloutOutcome.whenDone(draft, service, rolling, slots)
                     .ifPresent(progress -> draft.put(ended(draft, service, rolling, policy, slots, progress)));
         }
     }
 
     /** Tasks that a resumed or promoted rollout inherited do not count as its failures, but if they never come up, the release has failed. */
     private static List<Change> ended(
-            Draft draft, Service service, Progress.Rolling rolling, Rollout policy, Standings slots, Progress end) {
+            Draft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots, Progress end) {
         if (end instanceof Progress.Paused paused
                 && !paused.asked()
                 && rolling.direction() == Progress.Direction.FORWARD
                 && policy.onFailure() == Rollout.OnFailure.ROLLBACK
-                && slots.count(Standing.Stage.HOPELESS) > tolerated(service, rolling, policy)) {
-            var release = Watch.undoable(draft, service);
+                && slots.count(SlotRolloutState.Stage.HOPELESS) > tolerated(service, rolling, policy)) {
+            var release = RolloutMonitor.undoable(draft, service);
             if (release.isPresent()) {
-                return StackResults.failed(draft, release.get(), service, paused.why());
+                return ReleaseTransitions.failed(draft, release.get(), service, paused.why());
             }
         }
         return List.of(new Change.PutService(service.with(end)));
@@ -81,11 +81,11 @@ final class Updater implements Stage {
 
     /** A service's first tasks are given time to come up, unless its stack can be rolled back. */
     private static boolean tooManyFailed(
-            Draft draft, Service service, Progress.Rolling rolling, Rollout policy, Standings slots) {
+            Draft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots) {
         boolean first = rolling.direction() == Progress.Direction.FORWARD
                 && service.previous().isEmpty()
                 && (policy.onFailure() != Rollout.OnFailure.ROLLBACK
-                        || Watch.undoable(draft, service).isEmpty());
+                        || RolloutMonitor.undoable(draft, service).isEmpty());
         return !first && slots.failed() > tolerated(service, rolling, policy);
     }
 
@@ -104,7 +104,7 @@ final class Updater implements Stage {
      */
     private static boolean givenUp(Draft draft, Service service, Place place) {
         var newest = place.newest();
-        return newest.phase().failure() && !newest.wanted() && !Outdated.is(draft, service, newest);
+        return newest.phase().failure() && !newest.wanted() && !OutdatedTasks.is(draft, service, newest);
     }
 
     /** Updates the slots that a rollout had to skip, such as those on a node that was paused at the time. */
@@ -113,10 +113,10 @@ final class Updater implements Stage {
         int inWork = 0;
         for (var place : draft.roster(service).places()) {
             var staying = place.staying();
-            boolean old = staying.stream().anyMatch(task -> Outdated.is(draft, service, task));
-            if (old && staying.stream().anyMatch(task -> !Outdated.is(draft, service, task))) {
+            boolean old = staying.stream().anyMatch(task -> OutdatedTasks.is(draft, service, task));
+            if (old && staying.stream().anyMatch(task -> !OutdatedTasks.is(draft, service, task))) {
                 inWork++;
-            } else if (old && Standings.replaceable(draft, place) && !givenUp(draft, service, place)) {
+            } else if (old && SlotRolloutStates.replaceable(draft, place) && !givenUp(draft, service, place)) {
                 outdated.add(place);
             }
         }

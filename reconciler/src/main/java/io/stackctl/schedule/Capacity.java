@@ -39,7 +39,7 @@ public record Capacity(int possible, List<NodeReason> reasons) {
         }
         var demand = loads.demand(spec);
         var seats = loads.seats(spec);
-        var root = Branch.over(loads.partition(List.of()), seats, demand);
+        var root = SpreadBranch.over(loads.partition(List.of()), seats, demand);
         int possible = 0;
         while (possible < wanted && root.take(demand).isPresent()) {
             possible++;
@@ -59,7 +59,7 @@ public record Capacity(int possible, List<NodeReason> reasons) {
         return new Capacity(nodes.size() - reasons.size(), reasons);
     }
 
-    private static List<NodeReason> reasons(Demand demand, List<Seat> seats) {
+    private static List<NodeReason> reasons(Demand demand, List<NodeCandidate> seats) {
         return seats.stream()
                 .flatMap(seat -> Filters.refusing(demand, seat).stream()
                         .map(filter -> new NodeReason(seat.node().id(), filter.reason(demand, seat))))

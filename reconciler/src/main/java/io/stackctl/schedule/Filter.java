@@ -9,12 +9,12 @@ import java.util.ArrayList;
 enum Filter {
     READY("1 node not available for new tasks", "%d nodes not available for new tasks") {
         @Override
-        boolean passes(Demand demand, Seat seat) {
+        boolean passes(Demand demand, NodeCandidate seat) {
             return seat.node().takesNewTasks();
         }
 
         @Override
-        String reason(Demand demand, Seat seat) {
+        String reason(Demand demand, NodeCandidate seat) {
             var node = seat.node();
             return switch (node.status().state()) {
                 case READY ->
@@ -31,45 +31,45 @@ enum Filter {
     },
     ENGINE("Docker Engine not responding on 1 node", "Docker Engine not responding on %d nodes") {
         @Override
-        boolean passes(Demand demand, Seat seat) {
+        boolean passes(Demand demand, NodeCandidate seat) {
             return seat.node().description().engine().isPresent();
         }
 
         @Override
-        String reason(Demand demand, Seat seat) {
+        String reason(Demand demand, NodeCandidate seat) {
             return "Docker Engine is not responding";
         }
     },
     RESOURCES("insufficient resources on 1 node", "insufficient resources on %d nodes") {
         @Override
-        boolean passes(Demand demand, Seat seat) {
+        boolean passes(Demand demand, NodeCandidate seat) {
             return demand.reservation().isNone() || seat.load().has(demand.reservation());
         }
 
         @Override
-        String reason(Demand demand, Seat seat) {
+        String reason(Demand demand, NodeCandidate seat) {
             return Filters.shortage(demand.reservation(), seat.load());
         }
     },
     PLUGINS("missing plugin on 1 node", "missing plugin on %d nodes") {
         @Override
-        boolean passes(Demand demand, Seat seat) {
+        boolean passes(Demand demand, NodeCandidate seat) {
             return Filters.missingPlugin(demand, seat.node()).isEmpty();
         }
 
         @Override
-        String reason(Demand demand, Seat seat) {
+        String reason(Demand demand, NodeCandidate seat) {
             return "missing engine plugin " + Filters.missingPlugin(demand, seat.node()).orElse("");
         }
     },
     CONSTRAINTS("scheduling constraints not satisfied on 1 node", "scheduling constraints not satisfied on %d nodes") {
         @Override
-        boolean passes(Demand demand, Seat seat) {
+        boolean passes(Demand demand, NodeCandidate seat) {
             return Constraints.match(demand.placement().constraints(), seat.node());
         }
 
         @Override
-        String reason(Demand demand, Seat seat) {
+        String reason(Demand demand, NodeCandidate seat) {
             var failed = new ArrayList<String>();
             for (var constraint : demand.placement().constraints()) {
                 if (!Constraints.matches(constraint, seat.node())) {
@@ -84,12 +84,12 @@ enum Filter {
     },
     PLATFORM("unsupported platform on 1 node", "unsupported platform on %d nodes") {
         @Override
-        boolean passes(Demand demand, Seat seat) {
+        boolean passes(Demand demand, NodeCandidate seat) {
             return Filters.runsOn(demand.placement(), seat.node());
         }
 
         @Override
-        String reason(Demand demand, Seat seat) {
+        String reason(Demand demand, NodeCandidate seat) {
             var platform = seat.node().description().platform();
             return (Filters.runs(demand.placement().platforms(), platform) ? "the image" : "the service")
                     + " does not run on " + platform.os() + "/" + platform.architecture();
@@ -99,23 +99,23 @@ enum Filter {
             "missing WireGuard for an encrypted network on 1 node",
             "missing WireGuard for an encrypted network on %d nodes") {
         @Override
-        boolean passes(Demand demand, Seat seat) {
+        boolean passes(Demand demand, NodeCandidate seat) {
             return demand.encrypted().isEmpty() || seat.load().reachesAll(demand);
         }
 
         @Override
-        String reason(Demand demand, Seat seat) {
+        String reason(Demand demand, NodeCandidate seat) {
             return "missing WireGuard, which is needed to reach other nodes on an encrypted network";
         }
     },
     HOST_PORTS("host-mode port already in use on 1 node", "host-mode port already in use on %d nodes") {
         @Override
-        boolean passes(Demand demand, Seat seat) {
+        boolean passes(Demand demand, NodeCandidate seat) {
             return demand.hostPorts().stream().allMatch(seat.load()::hasFree);
         }
 
         @Override
-        String reason(Demand demand, Seat seat) {
+        String reason(Demand demand, NodeCandidate seat) {
             return demand.hostPorts().stream()
                     .filter(port -> !seat.load().hasFree(port))
                     .map(port -> "host-mode port " + port + " is in use")
@@ -125,13 +125,13 @@ enum Filter {
     },
     MAX_REPLICAS("max replicas per node limit exceed", "max replicas per node limit exceed") {
         @Override
-        boolean passes(Demand demand, Seat seat) {
+        boolean passes(Demand demand, NodeCandidate seat) {
             int most = demand.placement().maxReplicasPerNode();
             return most == 0 || seat.serviceTasks() < most;
         }
 
         @Override
-        String reason(Demand demand, Seat seat) {
+        String reason(Demand demand, NodeCandidate seat) {
             return "already at the service's limit of " + demand.placement().maxReplicasPerNode() + " (max replicas per node)";
         }
     };
@@ -144,10 +144,10 @@ enum Filter {
         this.many = many;
     }
 
-    abstract boolean passes(Demand demand, Seat seat);
+    abstract boolean passes(Demand demand, NodeCandidate seat);
 
     /** Explains why this node was rejected. Called only for a node that does not pass. */
-    abstract String reason(Demand demand, Seat seat);
+    abstract String reason(Demand demand, NodeCandidate seat);
 
     /**
      * The summary for a number of rejected nodes in Docker's style, such as {@code 2 nodes not available for new

@@ -18,7 +18,7 @@ final class Filters {
     private Filters() {}
 
     /** The first filter that rejects the node. */
-    static Optional<Filter> refusing(Demand demand, Seat seat) {
+    static Optional<Filter> refusing(Demand demand, NodeCandidate seat) {
         for (var filter : ALL) {
             if (!filter.passes(demand, seat)) {
                 return Optional.of(filter);
@@ -27,7 +27,7 @@ final class Filters {
         return Optional.empty();
     }
 
-    static boolean pass(Demand demand, Seat seat) {
+    static boolean pass(Demand demand, NodeCandidate seat) {
         return refusing(demand, seat).isEmpty();
     }
 
@@ -35,7 +35,7 @@ final class Filters {
      * Whether the node's current load leaves room for the task. Only these filters change their result as tasks are
      * placed.
      */
-    static boolean hasRoom(Demand demand, Seat seat) {
+    static boolean hasRoom(Demand demand, NodeCandidate seat) {
         for (var filter : OF_LOAD) {
             if (!filter.passes(demand, seat)) {
                 return false;
@@ -45,7 +45,7 @@ final class Filters {
     }
 
     /** Whether an empty node could run the task. Prepares the load-independent filters once, for use on many nodes. */
-    static Predicate<Seat> suits(Demand demand) {
+    static Predicate<NodeCandidate> suits(Demand demand) {
         var constraints = Constraints.all(demand.placement().constraints());
         return seat -> Filter.READY.passes(demand, seat)
                 && Filter.ENGINE.passes(demand, seat)

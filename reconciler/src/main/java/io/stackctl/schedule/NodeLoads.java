@@ -109,19 +109,19 @@ public final class NodeLoads {
     }
 
     /** The node as a candidate for tasks of the spec. */
-    Optional<Seat> seat(NodeId node, SpecKey spec) {
+    Optional<NodeCandidate> seat(NodeId node, SpecKey spec) {
         return node(node).map(load -> seat(load, service(spec.service()), spec));
     }
 
-    private Seat seat(NodeLoad node, ServiceLoad service, SpecKey spec) {
+    private NodeCandidate seat(NodeLoad node, ServiceLoad service, SpecKey spec) {
         boolean secluded = !demand(spec).encrypted().isEmpty() && !node.node().encrypts();
-        return new Seat(node, service, service.failures(spec.version(), node.index()), secluded);
+        return new NodeCandidate(node, service, service.failures(spec.version(), node.index()), secluded);
     }
 
     /** All nodes as candidates for tasks of the spec, in ID order. */
-    List<Seat> seats(SpecKey spec) {
+    List<NodeCandidate> seats(SpecKey spec) {
         var service = service(spec.service());
-        var seats = new ArrayList<Seat>(nodes.size());
+        var seats = new ArrayList<NodeCandidate>(nodes.size());
         for (var node : nodes) {
             seats.add(seat(node, service, spec));
         }

@@ -13,7 +13,7 @@ final class Rejections {
     private Rejections() {}
 
     /** Such as {@code no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks)}. */
-    static String among(Demand demand, Collection<Seat> seats) {
+    static String among(Demand demand, Collection<NodeCandidate> seats) {
         var counts = new EnumMap<Filter, Integer>(Filter.class);
         for (var seat : seats) {
             Filters.refusing(demand, seat).ifPresent(filter -> counts.merge(filter, 1, Integer::sum));
@@ -27,7 +27,7 @@ final class Rejections {
     }
 
     /** The reason for a task that is bound to one node, without the prefix. Empty if the node accepts the task. */
-    static String of(Demand demand, Seat seat) {
+    static String of(Demand demand, NodeCandidate seat) {
         return Filters.refusing(demand, seat).map(filter -> filter.explain(1)).orElse("");
     }
 

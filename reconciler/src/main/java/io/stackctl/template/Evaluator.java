@@ -28,12 +28,12 @@ final class Evaluator {
     private final List<Variable> variables = new ArrayList<>();
 
     private final boolean strict;
-    private final Work work;
+    private final ExecutionBudget work;
 
     /** The line of the action being executed. */
     private int line = 1;
 
-    private Evaluator(Map<String, TemplateFunction> functions, Value data, boolean strict, Work work) {
+    private Evaluator(Map<String, TemplateFunction> functions, Value data, boolean strict, ExecutionBudget work) {
         this.functions = functions;
         this.strict = strict;
         this.work = work;
@@ -41,12 +41,12 @@ final class Evaluator {
     }
 
     static String run(List<Node> nodes, Map<String, TemplateFunction> functions, Value data) {
-        var evaluator = new Evaluator(functions, data, false, new Work(Long.MAX_VALUE));
+        var evaluator = new Evaluator(functions, data, false, new ExecutionBudget(Long.MAX_VALUE));
         evaluator.walk(nodes, data);
         return evaluator.out.toString();
     }
 
-    static String runStrictly(List<Node> nodes, Map<String, TemplateFunction> functions, Value data, Work work) {
+    static String runStrictly(List<Node> nodes, Map<String, TemplateFunction> functions, Value data, ExecutionBudget work) {
         var evaluator = new Evaluator(functions, data, true, work);
         try {
             evaluator.walk(nodes, data);

@@ -72,6 +72,6 @@ public final class GoTemplate {
      * @throws TemplateException if it references something that does not exist, or exceeds the limit
      */
     public String applyStrictly(Value data, long work) {
-        return Evaluator.runStrictly(nodes, functions, data, new Work(work));
+        return Evaluator.runStrictly(nodes, functions, data, new ExecutionBudget(work));
     }
 }

@@ -128,7 +128,7 @@ final class DnsHosts {
         if (task.serving() instanceof Serving.In) {
             return DnsHost.State.SERVING;
         }
-        if (Names.isStarting(task)) {
+        if (ServiceDnsNames.isStarting(task)) {
             return DnsHost.State.STARTING;
         }
         return task.staying() && task.phase().compareTo(Phase.STARTING) < 0

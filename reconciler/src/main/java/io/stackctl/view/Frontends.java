@@ -48,8 +48,8 @@ final class Frontends {
         if (service.ports().isEmpty() || service.removing()) {
             return List.of();
         }
-        var serving = Names.serving(tasks);
-        var leaving = Names.passedOnly(tasks);
+        var serving = ServiceDnsNames.serving(tasks);
+        var leaving = ServiceDnsNames.passedOnly(tasks);
         var transit = TransitPort.lookup(service.transit());
         return service.ports().stream()
                 .filter(port -> port.mode() == PortSpec.PublishMode.INGRESS)

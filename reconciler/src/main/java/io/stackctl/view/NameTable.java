@@ -32,7 +32,7 @@ final class NameTable {
                 networkNamed(state, attachment)
                         .ifPresent(network -> own.put(
                                 network,
-                                Names.of(
+                                ServiceDnsNames.of(
                                         spec, attachment, network, state.tasks().of(id))));
             }
         });

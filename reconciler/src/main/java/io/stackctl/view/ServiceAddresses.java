@@ -44,11 +44,11 @@ public record ServiceAddresses(Table<NetworkId, Table<Ipv4Address, List<Ipv4Addr
     }
 
     private static List<Ipv4Address> serving(ClusterState state, Service service, NetworkId network) {
-        return Names.serving(state.tasks().of(service.id())).stream()
+        return ServiceDnsNames.serving(state.tasks().of(service.id())).stream()
                 .filter(task -> task.node()
                         .flatMap(node -> Endpoints.address(state, node))
                         .isPresent())
-                .flatMap(task -> Names.addressOn(task, network).map(Stream::of).orElseGet(Stream::empty))
+                .flatMap(task -> ServiceDnsNames.addressOn(task, network).map(Stream::of).orElseGet(Stream::empty))
                 .sorted()
                 .toList();
     }

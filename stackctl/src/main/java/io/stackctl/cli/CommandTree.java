@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
 import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.Completed;
+import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.command.HelpOption;
 import io.stackctl.cli.command.HelpText;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class CommandTree {
     }
 
     private static void complete(CommandLine line) {
-        if (line.getCommand() instanceof Completed command) {
+        if (line.getCommand() instanceof SpecCustomizer command) {
             command.complete(line.getCommandSpec());
         }
         line.getSubcommands().values().stream().distinct().forEach(CommandTree::complete);

@@ -1,6 +1,6 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.command.ColourChoice;
+import io.stackctl.cli.command.ColorChoice;
 import io.stackctl.cli.command.OutputChoice;
 import io.stackctl.cli.command.ProgressChoice;
 import io.stackctl.cli.stack.DiffCommand;
@@ -22,9 +22,9 @@ final class Converters {
         commandLine.registerConverter(Boolean.class, Converters::flag);
         commandLine.registerConverter(boolean.class, Converters::flag);
         commandLine.registerConverter(Duration.class, Converters::duration);
-        commandLine.registerConverter(ColourChoice.class, text -> choice(ColourChoice.class, text));
+        commandLine.registerConverter(ColorChoice.class, text -> choice(ColorChoice.class, text));
         commandLine.registerConverter(ProgressChoice.class, text -> choice(ProgressChoice.class, text));
-        commandLine.registerConverter(DiffCommand.Look.class, text -> choice(DiffCommand.Look.class, text));
+        commandLine.registerConverter(DiffCommand.PlanFormat.class, text -> choice(DiffCommand.PlanFormat.class, text));
         commandLine.registerConverter(
                 StackRevision.OnFailure.class, text -> choice(StackRevision.OnFailure.class, text));
         commandLine.registerConverter(CanarySize.class, Converters::canary);

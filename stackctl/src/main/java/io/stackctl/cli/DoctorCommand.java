@@ -17,15 +17,15 @@ import io.stackctl.cli.doctor.ClusterChecks;
 import io.stackctl.cli.doctor.FilterChecks;
 import io.stackctl.cli.doctor.Finding;
 import io.stackctl.cli.doctor.FindingRows;
-import io.stackctl.cli.doctor.FolderChecks;
+import io.stackctl.cli.doctor.DataDirectoryChecks;
 import io.stackctl.cli.doctor.HostChecks;
 import io.stackctl.cli.doctor.Ipv6Checks;
-import io.stackctl.cli.doctor.MachineChecks;
+import io.stackctl.cli.doctor.KernelChecks;
 import io.stackctl.cli.doctor.ManagerChecks;
 import io.stackctl.cli.doctor.OverlapChecks;
 import io.stackctl.cli.doctor.RouteChecks;
 import io.stackctl.cli.doctor.TaskChecks;
-import io.stackctl.cli.doctor.WayChecks;
+import io.stackctl.cli.doctor.ConnectivityChecks;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.wire.Build;
@@ -94,9 +94,9 @@ final class DoctorCommand implements Callable<Integer> {
                                 "restart the daemon after an upgrade"));
         found.add(engine(status));
         if (context.host() instanceof HostAddress.Unix) {
-            found.addAll(new MachineChecks(Path.of("/proc"), Path.of("/sys")).run(status.processId()));
+            found.addAll(new KernelChecks(Path.of("/proc"), Path.of("/sys")).run(status.processId()));
             found.addAll(routes(client, status));
-            found.addAll(new FolderChecks(
+            found.addAll(new DataDirectoryChecks(
                             Path.of(status.dataDirectory()), context.clock().instant())
                     .run());
         }
@@ -174,7 +174,7 @@ final class DoctorCommand implements Callable<Integer> {
             return List.of();
         }
         try {
-            return new WayChecks(nodes.nodes(), client.swarm().probe()).run();
+            return new ConnectivityChecks(nodes.nodes(), client.swarm().probe()).run();
         } catch (ClusterException failure) {
             return List.of(Finding.warn(
                     "packets between containers",

@@ -69,7 +69,7 @@ final class InfoCommand implements Callable<Integer> {
                 status.engine().problem().isEmpty()
                         ? " Version: " + status.engine().version() + "\n"
                         : " Problem: " + status.engine().problem() + "\n");
-        return text.append(SwarmPart.text(status)).toString();
+        return text.append(SwarmSection.text(status)).toString();
     }
 
     private static Value value(DaemonStatus status) {
@@ -85,7 +85,7 @@ final class InfoCommand implements Callable<Integer> {
         fields.put("DataDirectory", Value.of(status.dataDirectory()));
         fields.put("Revision", Value.of(status.revision().value()));
         fields.put("Engine", new Value.Struct(engine));
-        fields.put("Swarm", SwarmPart.value(status));
+        fields.put("Swarm", SwarmSection.value(status));
         return Shapes.INFO.of(new Value.Struct(fields));
     }
 }

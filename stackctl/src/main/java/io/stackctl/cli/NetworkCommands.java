@@ -14,9 +14,9 @@ import java.util.List;
 /** The {@code network} subcommands. */
 final class NetworkCommands {
     static final List<Branch> ALL = List.of(
-            leaf(context -> new AttachContainerCommand(context, AttachContainerCommand.Way.IN), "connect"),
+            leaf(context -> new AttachContainerCommand(context, AttachContainerCommand.ConnectAction.IN), "connect"),
             leaf(CreateNetworkCommand::new, "create"),
-            leaf(context -> new AttachContainerCommand(context, AttachContainerCommand.Way.OUT), "disconnect"),
+            leaf(context -> new AttachContainerCommand(context, AttachContainerCommand.ConnectAction.OUT), "disconnect"),
             leaf(InspectNetworkCommand::new, "inspect"),
             leaf(ListNetworksCommand::new, "ls", "list"),
             leaf(PruneNetworksCommand::new, "prune"),

@@ -79,11 +79,11 @@ final class Stackctl implements Callable<Integer> {
     /** Runs one command line, reports any failure, and returns the exit code. */
     static int run(CommandContext original, String... arguments) {
         var context = TemplateOutput.adjust(original, List.of(arguments));
-        var forms = System.getProperty(PlainLine.PROPERTY);
+        var forms = System.getProperty(FastParser.PROPERTY);
         try {
             var plain = forms == null
                     ? Optional.<Callable<?>>empty()
-                    : PlainLine.command(context, Path.of(forms), arguments);
+                    : FastParser.command(context, Path.of(forms), arguments);
             if (plain.isPresent()) {
                 return (Integer) plain.get().call();
             }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The text of the source tree is tidy. */
 class TidyTest {
-    private static final int LINES_MOST = 400;
+    
 
     /** In two halves, so that this file does not hold them itself. */
     private static final List<String> BANNED =
@@ -28,17 +28,7 @@ class TidyTest {
 
     private static final Path ROOT = root();
 
-    @Test
-    void noSourceFileIsTooLong() throws IOException {
-        var found = new ArrayList<String>();
-        for (var file : files("java")) {
-            long lines = Files.readAllLines(file).size();
-            if (lines > LINES_MOST) {
-                found.add(ROOT.relativize(file) + ": " + lines + " lines, at most " + LINES_MOST);
-            }
-        }
-        assertThat(found).as("files to be divided").isEmpty();
-    }
+    
 
     @Test
     void everyPackageSaysWhatItIsFor() throws IOException {

@@ -20,11 +20,11 @@ import io.stackctl.node.ClientChannel;
 import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.leader.Peers;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.net.EventLoops;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Dialer;
-import io.stackctl.node.trust.NextRoot;
+import io.stackctl.node.trust.RootRotationStart;
 import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.NodePort;
@@ -85,7 +85,7 @@ class TcpHostTest {
                 fatal::complete);
         manager.start();
         manager.found(
-                new FoundCluster(
+                new InitializeCluster(
                         new RequestId("found"),
                         CLUSTER,
                         MANAGER,
@@ -330,7 +330,7 @@ class TcpHostTest {
     void aRotationOfTheRootIsOutlivedWhileItLastsAndEndsTheCertificate() throws Exception {
         createContext();
         var now = manager.state().trust().orElseThrow();
-        var rotating = new NextRoot(now, Optional.empty(), Instant.now()).begin(new NextRoot.Wish("", "", List.of()));
+        var rotating = new RootRotationStart(now, Optional.empty(), Instant.now()).begin(new RootRotationStart.RotationTarget("", "", List.of()));
         own.trust(rotating.believed());
         own.renew(issued(Authority.of(rotating).orElseThrow()));
         assertThat(good("--context prod node ls -q").out()).isEqualTo("manager1\n");

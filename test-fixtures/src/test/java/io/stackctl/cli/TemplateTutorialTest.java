@@ -3,7 +3,7 @@ package io.stackctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.node.agent.ProcessCluster;
-import io.stackctl.node.docker.ContainerOrder.FileBind;
+import io.stackctl.node.docker.ContainerDefinition.FileBind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

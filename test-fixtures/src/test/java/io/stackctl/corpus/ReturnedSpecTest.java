@@ -18,7 +18,7 @@ import io.stackctl.spec.NewService;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Json;
 import io.stackctl.wire.engine.KnownNames;
-import io.stackctl.wire.engine.Part;
+import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,7 +137,7 @@ class ReturnedSpecTest {
 
     private static ServiceSpec returned(ServiceSpec spec, DefaultValues defaults) throws Exception {
         return new SpecReader(spec, NAMES)
-                .read(new Part(
+                .read(new RequestObject(
                         "ServiceSpec", JSON.readTree(sent(spec, defaults)).path("Spec")));
     }
 

@@ -1,7 +1,7 @@
 package io.stackctl.node;
 
 import io.stackctl.node.control.containment.Activity;
-import io.stackctl.node.metrics.ManagerMeasures;
+import io.stackctl.node.metrics.ManagerMetricsSnapshot;
 import java.util.Map;
 
 /** Reads the bug counters of a daemon that runs in the test's process. */
@@ -10,6 +10,6 @@ public final class DaemonBugs {
 
     /** Empty unless the daemon is an unlocked manager. */
     public static Map<Activity, Long> of(NodeDaemon daemon) {
-        return daemon.signs().measured().manager().map(ManagerMeasures::bugs).orElse(Map.of());
+        return daemon.signs().measured().manager().map(ManagerMetricsSnapshot::bugs).orElse(Map.of());
     }
 }

@@ -33,7 +33,7 @@ class DebianKernelsTest {
             "rules.QuietConnectionsTest",
             "rules.JoinedContainersTest",
             "rules.BridgeFilterTest",
-            "rules.AskedAddressesTest",
+            "rules.PublishedHostAddressesTest",
             "rules.InputRuleTest");
 
     /** Runs in the emulated machine, and tells each result at once. */

@@ -3,7 +3,7 @@ package io.stackctl.node;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.JoinToken;
-import io.stackctl.node.trust.Joining;
+import io.stackctl.node.trust.JoinClient;
 import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
@@ -26,9 +26,9 @@ final class EndedCertificate {
                 .issue(request.encoded(), valid.subject(), Trust.CERTIFICATE_LIFE_LEAST, then));
     }
 
-    static NodeCertificate joinAgain(Joining joining, PeerAddress manager, JoinToken token, NodeCertificate ended)
+    static NodeCertificate joinAgain(JoinClient joining, PeerAddress manager, JoinToken token, NodeCertificate ended)
             throws TrustException {
-        var wish = new Joining.Wish(
+        var wish = new JoinClient.JoinParameters(
                 "request-" + System.nanoTime(),
                 token,
                 NodeAvailabilityMessage.NODE_AVAILABILITY_UNSPECIFIED,

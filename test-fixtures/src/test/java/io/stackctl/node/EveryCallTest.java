@@ -22,7 +22,7 @@ import io.stackctl.fixtures.MemoryStore;
 import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.leader.Peers;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.net.EventLoops;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.transport.PeerChannels;
@@ -30,7 +30,7 @@ import io.stackctl.node.trust.Access;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Dialer;
 import io.stackctl.node.trust.JoinToken;
-import io.stackctl.node.trust.Joining;
+import io.stackctl.node.trust.JoinClient;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.NodePort;
 import io.stackctl.node.trust.Operator;
@@ -166,7 +166,7 @@ class EveryCallTest {
                 fatal::complete);
         manager.start();
         manager.found(
-                new FoundCluster(
+                new InitializeCluster(
                         new RequestId("found"),
                         CLUSTER,
                         MANAGER,
@@ -289,13 +289,13 @@ class EveryCallTest {
     }
 
     private NodeCredentials join(Node.Role role) throws Exception {
-        var wish = new Joining.Wish(
+        var wish = new JoinClient.JoinParameters(
                 "join " + channels.size() + System.nanoTime(),
                 JoinToken.of(trust, role),
                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                 "host",
                 ":7946");
-        return new Joining(loops, InstantSource.system())
+        return new JoinClient(loops, InstantSource.system())
                 .join(wish, List.of(address))
                 .credentials();
     }

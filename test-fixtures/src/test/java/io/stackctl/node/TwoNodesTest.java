@@ -15,7 +15,7 @@ import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.leader.Peers;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.member.KnownManagers;
@@ -23,7 +23,7 @@ import io.stackctl.node.net.EventLoops;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Dialer;
 import io.stackctl.node.trust.JoinToken;
-import io.stackctl.node.trust.Joining;
+import io.stackctl.node.trust.JoinClient;
 import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.NodePort;
@@ -79,7 +79,7 @@ class TwoNodesTest {
                 fatal::complete);
         manager.start();
         manager.found(
-                new FoundCluster(
+                new InitializeCluster(
                         new RequestId("found"),
                         new ClusterId("cluster-1"),
                         MANAGER,
@@ -112,14 +112,14 @@ class TwoNodesTest {
         assertThat(fatal).isNotDone();
     }
 
-    private Joining.Joined join(JoinToken token) throws TrustException {
-        var wish = new Joining.Wish(
+    private JoinClient.Joined join(JoinToken token) throws TrustException {
+        var wish = new JoinClient.JoinParameters(
                 "request-" + System.nanoTime(),
                 token,
                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                 "host-b",
                 ":7946");
-        return new Joining(loops, InstantSource.system()).join(wish, List.of(new PeerAddress("127.0.0.1", 1), address));
+        return new JoinClient(loops, InstantSource.system()).join(wish, List.of(new PeerAddress("127.0.0.1", 1), address));
     }
 
     private Node node(NodeId id) {
@@ -184,7 +184,7 @@ class TwoNodesTest {
     }
 
     private NodeCertificate joinAgain(Node.Role token, NodeCertificate ended) throws TrustException {
-        return EndedCertificate.joinAgain(new Joining(loops, InstantSource.system()), address, token(token), ended);
+        return EndedCertificate.joinAgain(new JoinClient(loops, InstantSource.system()), address, token(token), ended);
     }
 
     private JoinToken token(Node.Role role) {
@@ -234,20 +234,20 @@ class TwoNodesTest {
 
     @Test
     void clocksThatDifferAreNamedAtAJoinAndRefusedWhenNoCertificateWouldHoldForBoth() throws Exception {
-        var wish = new Joining.Wish(
+        var wish = new JoinClient.JoinParameters(
                 "request-clock",
                 token(Node.Role.WORKER),
                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                 "host-b",
                 ":7946");
         InstantSource ahead = () -> Instant.now().plus(Duration.ofHours(2));
-        assertThatThrownBy(() -> new Joining(loops, ahead).join(wish, List.of(address)))
+        assertThatThrownBy(() -> new JoinClient(loops, ahead).join(wish, List.of(address)))
                 .hasMessageMatching("the clock of this machine says \\S+Z, the manager's says \\S+Z: certificates would"
                         + " not hold for both; set the wrong one right");
         assertThat(store.state().nodes().size()).isEqualTo(1);
 
         InstantSource behind = () -> Instant.now().minus(Duration.ofMinutes(10));
-        var joined = new Joining(loops, behind).join(wish, List.of(address));
+        var joined = new JoinClient(loops, behind).join(wish, List.of(address));
         assertThat(joined.warning().orElseThrow())
                 .matches("the clock of this machine says \\S+Z, the manager's says \\S+Z");
     }

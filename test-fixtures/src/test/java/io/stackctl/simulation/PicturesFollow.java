@@ -11,7 +11,7 @@ import io.stackctl.view.PictureDelta;
 import io.stackctl.view.Pictures;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.FieldFormats;
-import io.stackctl.wire.PictureCodec;
+import io.stackctl.wire.DesiredNodeStateCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -55,11 +55,11 @@ final class PicturesFollow implements Invariant {
 
     /** An agent that knows only fields of the first format has the same names, and the same tasks behind each published port. */
     private void tellOlder(NodeId node, Optional<NodePicture> before, NodePicture picture) throws DecodeException {
-        var message = before.map(old -> PictureCodec.toMessage(PictureDelta.between(old, picture)))
-                .orElseGet(() -> PictureCodec.toMessage(picture))
+        var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.between(old, picture)))
+                .orElseGet(() -> DesiredNodeStateCodec.toMessage(picture))
                 .setRevision(picture.revision().value())
                 .build();
-        var heard = PictureCodec.fromMessage(
+        var heard = DesiredNodeStateCodec.fromMessage(
                 FieldFormats.without(message, 1), node, Optional.ofNullable(toldOlder.get(node)));
         Violation.unless(
                 serviceNames(heard).equals(serviceNames(picture))
@@ -88,12 +88,12 @@ final class PicturesFollow implements Invariant {
     /** As an agent hears it: at first the whole, then what changed. */
     private void tell(NodeId node, NodePicture picture) {
         var before = Optional.ofNullable(told.get(node));
-        var message = before.map(old -> PictureCodec.toMessage(PictureDelta.inDetail(old, picture)))
-                .orElseGet(() -> PictureCodec.toMessage(picture))
+        var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.inDetail(old, picture)))
+                .orElseGet(() -> DesiredNodeStateCodec.toMessage(picture))
                 .setRevision(picture.revision().value())
                 .build();
         try {
-            var heard = PictureCodec.fromMessage(message, node, before);
+            var heard = DesiredNodeStateCodec.fromMessage(message, node, before);
             Violation.unless(heard.equals(picture), "%s was told %s, and understands %s", node, picture, heard);
             told.put(node, heard);
             tellOlder(node, before, picture);

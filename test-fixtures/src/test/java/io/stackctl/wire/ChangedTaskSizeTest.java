@@ -47,7 +47,7 @@ class ChangedTaskSizeTest {
         pictures = before.next(state, List.of(change));
         return state.nodes()
                 .keys()
-                .mapToInt(node -> PictureCodec.toMessage(
+                .mapToInt(node -> DesiredNodeStateCodec.toMessage(
                                 PictureDelta.inDetail(before.picture(node), pictures.picture(node)))
                         .build()
                         .getSerializedSize())

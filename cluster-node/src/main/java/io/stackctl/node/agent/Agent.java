@@ -6,17 +6,17 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.probe.HostProber;
-import io.stackctl.node.agent.probe.ProbeAnswers;
+import io.stackctl.node.agent.probe.PendingProbeResults;
 import io.stackctl.node.agent.probe.ProbeLimits;
-import io.stackctl.node.agent.probe.WayProber;
+import io.stackctl.node.agent.probe.ConnectivityProber;
 import io.stackctl.node.agent.task.Reporter;
-import io.stackctl.node.agent.thread.News;
-import io.stackctl.node.agent.thread.Pauses;
+import io.stackctl.node.agent.thread.WakeSignal;
+import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.node.measure.Durations;
+import io.stackctl.node.measure.DurationHistogram;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,10 +40,10 @@ public final class Agent implements AutoCloseable {
     private final LocalState disk;
     private final NodeDescriber describer;
     private final ClientRequests clients;
-    private final WayProber ways;
+    private final ConnectivityProber ways;
     private final HostProber host;
-    private final Follower follower;
-    private final News redescribe = new News();
+    private final DesiredStateApplier follower;
+    private final WakeSignal redescribe = new WakeSignal();
     private final Thread sessions;
     private final Thread descriptions;
     private volatile Optional<AgentSession> current = Optional.empty();
@@ -100,9 +100,9 @@ public final class Agent implements AutoCloseable {
         this.clients = new ClientRequests(
                 new TaskLogs(settings.owner().node(), link, worker, runtime),
                 new TaskCommands(link, worker, runtime, worker.processes()));
-        this.ways = new WayProber(settings.owner().node(), ProbeLimits.PORT, plane::encryptedWay);
+        this.ways = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::encryptedWay);
         this.host = new HostProber(plane::holder, plane::firewallFaults);
-        this.follower = new Follower(worker, reporter, plane, disk, this::followed);
+        this.follower = new DesiredStateApplier(worker, reporter, plane, disk, this::followed);
         this.sessions = Thread.ofVirtual().name("sessions").unstarted(this::keepSession);
         this.descriptions = Thread.ofVirtual().name("descriptions").unstarted(this::keepDescribing);
     }
@@ -143,7 +143,7 @@ public final class Agent implements AutoCloseable {
     }
 
     /** The time taken to apply each new revision to DNS and load balancing. */
-    public Durations.Counted followTimes() {
+    public DurationHistogram.Counted followTimes() {
         return follower.times();
     }
 
@@ -178,7 +178,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private void keepSession() {
-        var pauses = new Pauses(AgentLimits.RECONNECT_FIRST, AgentLimits.RECONNECT_LONGEST);
+        var pauses = new RetryBackoff(AgentLimits.RECONNECT_FIRST, AgentLimits.RECONNECT_LONGEST);
         try {
             while (!closed) {
                 var trouble = session(pauses);
@@ -196,10 +196,10 @@ public final class Agent implements AutoCloseable {
     }
 
     /** Runs one session until it ends, and returns the reason. */
-    private String session(Pauses pauses) throws InterruptedException {
+    private String session(RetryBackoff pauses) throws InterruptedException {
         try (var open = link.open()) {
             var session = new AgentSession(
-                    settings.owner(), open, worker, reporter, follower, clients, new ProbeAnswers(ways, host));
+                    settings.owner(), open, worker, reporter, follower, clients, new PendingProbeResults(ways, host));
             session.hello(
                     settings.incarnation(),
                     settings.address(),

@@ -3,13 +3,13 @@ package io.stackctl.node.agent;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
-import io.stackctl.node.agent.link.ArrivingContents;
+import io.stackctl.node.agent.link.ContentAssembler;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
-import io.stackctl.node.agent.probe.ProbeAnswers;
-import io.stackctl.node.agent.task.Logins;
+import io.stackctl.node.agent.probe.PendingProbeResults;
+import io.stackctl.node.agent.task.RegistryCredentialCache;
 import io.stackctl.node.agent.task.Reporter;
-import io.stackctl.node.agent.thread.News;
+import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
@@ -19,7 +19,7 @@ import io.stackctl.view.NodePicture;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.NodeCodec;
-import io.stackctl.wire.PictureCodec;
+import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.AppliedRevision;
 import io.stackctl.wire.proto.Assignments;
@@ -55,10 +55,10 @@ final class AgentSession {
     private final ManagerLink.Session session;
     private final Worker worker;
     private final Reporter reporter;
-    private final Follower follower;
+    private final DesiredStateApplier follower;
     private final ClientRequests clients;
-    private final ProbeAnswers probes;
-    private final News news = new News();
+    private final PendingProbeResults probes;
+    private final WakeSignal news = new WakeSignal();
     private final CountDownLatch over = new CountDownLatch(1);
     private Optional<Revision> followed = Optional.empty();
     private Optional<Node.Description> description = Optional.empty();
@@ -80,7 +80,7 @@ final class AgentSession {
     /** Send times, on the lease clock, of the heartbeats that no leader has acknowledged yet. */
     private final TreeMap<Long, Duration> beats = new TreeMap<>();
 
-    private final ArrivingContents arriving = new ArrivingContents();
+    private final ContentAssembler arriving = new ContentAssembler();
 
     private Runnable onFollowed = () -> {};
 
@@ -92,9 +92,9 @@ final class AgentSession {
             ManagerLink.Session session,
             Worker worker,
             Reporter reporter,
-            Follower follower,
+            DesiredStateApplier follower,
             ClientRequests clients,
-            ProbeAnswers probes) {
+            PendingProbeResults probes) {
         this.owner = owner;
         this.session = session;
         this.worker = worker;
@@ -263,12 +263,12 @@ final class AgentSession {
             var contents = new TreeMap<ContentKey, Bytes>();
             for (var content : message.getContentsList()) {
                 contents.put(
-                        PictureCodec.key(content.getKind(), content.getId()),
+                        DesiredNodeStateCodec.key(content.getKind(), content.getId()),
                         Bytes.of(content.getContent().toByteArray()));
             }
-            var next = PictureCodec.fromMessage(message, owner.node(), picture);
+            var next = DesiredNodeStateCodec.fromMessage(message, owner.node(), picture);
             if (message.getComplete() || message.getLoginsChanged()) {
-                worker.logIn(Logins.read(message.getLoginsList()));
+                worker.logIn(RegistryCredentialCache.read(message.getLoginsList()));
             }
             picture = Optional.of(next);
             worker.follow(next, contents, message.getComplete());
@@ -283,7 +283,7 @@ final class AgentSession {
 
     private void take(ContentPiece piece) throws LinkBroken {
         try {
-            var key = PictureCodec.key(piece.getKind(), piece.getId());
+            var key = DesiredNodeStateCodec.key(piece.getKind(), piece.getId());
             var whole = arriving.add(key, piece);
             if (whole.isPresent() && picture.isPresent()) {
                 worker.follow(picture.get(), Map.of(key, whole.get()), false);

@@ -1,6 +1,6 @@
 package io.stackctl.node.agent;
 
-import io.stackctl.node.docker.JoinedContainer;
+import io.stackctl.node.docker.StandaloneAttachment;
 import io.stackctl.node.docker.TaskInterface;
 import io.stackctl.node.rules.FirewallFaults;
 import io.stackctl.spec.Ipv4Address;
@@ -29,7 +29,7 @@ public interface DataPlane {
      *
      * @param containers all attached containers that are not tasks
      */
-    default void joined(List<JoinedContainer> containers, List<TaskInterface> tasks) {}
+    default void joined(List<StandaloneAttachment> containers, List<TaskInterface> tasks) {}
 
     /**
      * Returns whether another node responds to encrypted packets; empty if the nodes share no encrypted network.

@@ -10,7 +10,7 @@ import io.stackctl.node.store.DurableFiles;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.wire.DecodeException;
-import io.stackctl.wire.PictureCodec;
+import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.StatusCodec;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.KeptPicture;
@@ -48,7 +48,7 @@ public final class LocalState {
     private long precedence;
 
     /** The state last read or passed to {@link #write}, even if the write failed. */
-    private Optional<Kept> latest = Optional.empty();
+    private Optional<SavedState> latest = Optional.empty();
 
     /**
      * Whether the file and journal hold {@link #latest} and entries can be appended. False after a restart or a failed
@@ -65,7 +65,7 @@ public final class LocalState {
     }
 
     /** The saved state. */
-    public record Kept(NodePicture picture, SortedMap<TaskKey, Status> statuses) {}
+    public record SavedState(NodePicture picture, SortedMap<TaskKey, Status> statuses) {}
 
     /**
      * Reads the state saved by an earlier run of the daemon; empty if there is none.
@@ -73,7 +73,7 @@ public final class LocalState {
      * @throws IOException if the file is unreadable, is corrupt, belongs to another node, or was written by a newer
      *     version
      */
-    public synchronized Optional<Kept> read(NodeId node) throws IOException {
+    public synchronized Optional<SavedState> read(NodeId node) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -87,7 +87,7 @@ public final class LocalState {
             for (var change : entries) {
                 picture = apply(change, node, Optional.of(picture), statuses);
             }
-            latest = Optional.of(new Kept(picture, Collections.unmodifiableSortedMap(statuses)));
+            latest = Optional.of(new SavedState(picture, Collections.unmodifiableSortedMap(statuses)));
             appendable = false;
             compact = entries.isEmpty();
             return latest;
@@ -117,7 +117,7 @@ public final class LocalState {
         }
         precedence =
                 Math.max(kept.getPicture().getPrecedence(), kept.getPicture().getRevision());
-        return PictureCodec.fromMessage(kept.getPicture(), node, before);
+        return DesiredNodeStateCodec.fromMessage(kept.getPicture(), node, before);
     }
 
     /**
@@ -151,7 +151,7 @@ public final class LocalState {
      * consistent state up to 30 seconds older; the managers send the rest when the node reconnects.
      */
     public synchronized void write(NodePicture picture, Map<TaskKey, Status> statuses) throws IOException {
-        var next = new Kept(picture, new TreeMap<>(statuses));
+        var next = new SavedState(picture, new TreeMap<>(statuses));
         boolean room = journal.entries() < AgentLimits.JOURNAL_ENTRIES && journal.bytes() < AgentLimits.JOURNAL_BYTES;
         var change = latest.filter(_ -> appendable && room).flatMap(before -> change(before, next));
         latest = Optional.of(next);
@@ -188,7 +188,7 @@ public final class LocalState {
      * Returns the journal entry, or empty if no delta yields the new state. That happens when an older manager takes
      * over and sends fewer fields in a different order.
      */
-    private Optional<KeptPicture> change(Kept before, Kept after) {
+    private Optional<KeptPicture> change(SavedState before, SavedState after) {
         var picture = after.picture();
         var delta = PictureDelta.inDetail(before.picture(), picture);
         if (!delta.appliedTo(before.picture(), picture.revision()).equals(picture)) {
@@ -196,7 +196,7 @@ public final class LocalState {
         }
         var change = message(
                 picture.node(),
-                PictureCodec.toMessage(delta).setRevision(picture.revision().value()));
+                DesiredNodeStateCodec.toMessage(delta).setRevision(picture.revision().value()));
         after.statuses().forEach((key, status) -> {
             if (!status.equals(before.statuses().get(key))) {
                 change.addReports(report(key, status));
@@ -215,8 +215,8 @@ public final class LocalState {
                 .setPicture(picture.setPrecedence(precedence));
     }
 
-    private void writeWhole(Kept all) throws IOException {
-        var kept = message(all.picture().node(), PictureCodec.toMessage(all.picture()));
+    private void writeWhole(SavedState all) throws IOException {
+        var kept = message(all.picture().node(), DesiredNodeStateCodec.toMessage(all.picture()));
         all.statuses().forEach((key, status) -> kept.addReports(report(key, status)));
         var whole = kept.build().toByteArray();
         Files.createDirectories(file.toAbsolutePath().resolveSibling("."));

@@ -28,14 +28,14 @@ public final class LockedLeases implements AutoCloseable {
     private final LocalState disk;
     private final Leases leases;
     private final InstantSource clock;
-    private final LocalState.Kept kept;
+    private final LocalState.SavedState kept;
     private final TreeMap<TaskKey, Status> statuses;
     private final TreeMap<TaskKey, TaskAssignment> tasks = new TreeMap<>();
     private final LeaseKeeper keeper;
     private boolean closed;
 
     private LockedLeases(
-            ContainerRuntime runtime, LocalState disk, LocalState.Kept kept, Leases leases, InstantSource clock) {
+            ContainerRuntime runtime, LocalState disk, LocalState.SavedState kept, Leases leases, InstantSource clock) {
         this.disk = disk;
         this.leases = leases;
         this.clock = clock;

@@ -6,8 +6,8 @@ import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
 import io.stackctl.node.docker.ContainerRuntime;
-import io.stackctl.node.docker.JoinedContainer;
-import io.stackctl.node.docker.MachineNetworks;
+import io.stackctl.node.docker.StandaloneAttachment;
+import io.stackctl.node.docker.HostNetworkScanner;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
@@ -60,7 +60,7 @@ final class NodeDescriber {
             var joined = runtime.joined();
             plane.joined(joined, runtime.oddInterfaces());
             attached = joined.stream()
-                    .map(JoinedContainer::container)
+                    .map(StandaloneAttachment::container)
                     .sorted()
                     .limit(Limits.ATTACHED_CONTAINERS)
                     .toList();
@@ -77,7 +77,7 @@ final class NodeDescriber {
     private HostNetworks surroundings() {
         try {
             var own = Set.copyOf(runtime.networks());
-            var found = new MachineNetworks(ROOT).besides(own).withRoutes(runtime.hiddenSubnets());
+            var found = new HostNetworkScanner(ROOT).besides(own).withRoutes(runtime.hiddenSubnets());
             // A bridge created or removed in the meantime would be mistaken for a host network.
             if (found.equals(networks) || Set.copyOf(runtime.networks()).equals(own)) {
                 networks = found;

@@ -1,7 +1,7 @@
 package io.stackctl.node.agent;
 
 import io.stackctl.node.agent.task.EngineWatch;
-import io.stackctl.node.agent.task.MovedName;
+import io.stackctl.node.agent.task.StaleImageCheck;
 import io.stackctl.node.agent.task.TaskContainer;
 import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.docker.Images;
@@ -48,7 +48,7 @@ final class RunnerSignals implements EngineWatch.Listener {
     @Override
     public void imagesChanged() {
         images.renamed();
-        signal(runner -> MovedName.mayMove(runner.orders().assignment()));
+        signal(runner -> StaleImageCheck.mayMove(runner.orders().assignment()));
     }
 
     @Override

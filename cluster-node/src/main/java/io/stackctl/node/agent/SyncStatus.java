@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Why the {@link Follower} has not applied the desired state: its last error, or the step that hangs. Thread-safe. */
+/** Why the {@link DesiredStateApplier} has not applied the desired state: its last error, or the step that hangs. Thread-safe. */
 final class SyncStatus {
     /** What the follower waits for. */
     enum Step {

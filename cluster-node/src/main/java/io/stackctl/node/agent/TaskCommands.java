@@ -7,7 +7,7 @@ import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.process.Processes;
 import io.stackctl.node.docker.ContainerCommand;
 import io.stackctl.node.docker.ContainerRuntime;
-import io.stackctl.node.docker.ContainerUses;
+import io.stackctl.node.docker.ContainerOperations;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.AgentLimits;
@@ -103,15 +103,15 @@ final class TaskCommands {
             case LOOK ->
                 container
                         .look(start.getLook())
-                        .map(kind -> new OneAnswer(0, kind.name().toLowerCase(Locale.ROOT)))
-                        .orElseGet(() -> new OneAnswer(1, ""));
+                        .map(kind -> new FixedResultCommand(0, kind.name().toLowerCase(Locale.ROOT)))
+                        .orElseGet(() -> new FixedResultCommand(1, ""));
             case TAKE -> container.take(start.getTake());
             case PUT -> container.put(start.getPut());
             case USE_NOT_SET, WATCH -> container.exec(order(start));
         };
     }
 
-    private static ContainerCommand attach(ContainerUses container, ExecStart start) throws RuntimeFailure {
+    private static ContainerCommand attach(ContainerOperations container, ExecStart start) throws RuntimeFailure {
         var attached = container.attach(start.getInput());
         if (start.hasSize()) {
             attached.resize(size(start.getSize()));

@@ -12,13 +12,13 @@ import io.stackctl.node.agent.process.Processes;
 import io.stackctl.node.agent.task.Contents;
 import io.stackctl.node.agent.task.EngineWatch;
 import io.stackctl.node.agent.task.Inbox.Orders;
-import io.stackctl.node.agent.task.Logins;
+import io.stackctl.node.agent.task.RegistryCredentialCache;
 import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.node.agent.task.Networks;
-import io.stackctl.node.agent.task.NodeTools;
-import io.stackctl.node.agent.task.OwnTraffic;
+import io.stackctl.node.agent.task.TaskRunnerContext;
+import io.stackctl.node.agent.task.LocalRoutingTracker;
 import io.stackctl.node.agent.task.PortProbe;
-import io.stackctl.node.agent.task.Publications;
+import io.stackctl.node.agent.task.NodePublishedPorts;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.StaleTaskBarrier;
 import io.stackctl.node.agent.task.Sweeper;
@@ -56,12 +56,12 @@ import java.util.concurrent.Semaphore;
  * longer desired. Containers outlive the worker, and the next worker adopts them.
  */
 public final class Worker implements AutoCloseable {
-    private final NodeTools tools;
+    private final TaskRunnerContext tools;
     private final Sweeper sweeper;
     private final RunnerSignals signals;
     private final EngineWatch watch;
     private final LeaseKeeper keeper;
-    private final Absence absence;
+    private final DisconnectionTracker absence;
     /** Runners by task, including finished runners whose task is still in the desired state. */
     private final Map<TaskKey, Running> runners = new TreeMap<>();
     /** Tasks whose runner has finished. */
@@ -92,22 +92,22 @@ public final class Worker implements AutoCloseable {
             Reporter reporter,
             Leases leases,
             InstantSource clock) {
-        return new Worker(new NodeTools(
+        return new Worker(new TaskRunnerContext(
                 owner,
                 runtime,
                 new Images(runtime),
                 files,
                 new Networks(runtime, joiner),
-                new Publications(ports),
+                new NodePublishedPorts(ports),
                 new Contents(),
-                new Logins(),
+                new RegistryCredentialCache(),
                 reporter,
                 leases,
                 new StaleTaskBarrier(AgentLimits.STALE_TASK_PATIENCE, () -> answers(runtime)),
-                new OwnTraffic(),
+                new LocalRoutingTracker(),
                 new KernelProcesses(),
                 clock,
-                NodeTools.Retry.USUAL,
+                TaskRunnerContext.Retry.USUAL,
                 new Semaphore(AgentLimits.STARTS_IN_FLIGHT, true),
                 Files::exists));
     }
@@ -121,9 +121,9 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    Worker(NodeTools tools) {
+    Worker(TaskRunnerContext tools) {
         this.tools = tools;
-        this.absence = new Absence(tools.leases()::now);
+        this.absence = new DisconnectionTracker(tools.leases()::now);
         this.sweeper = new Sweeper(tools, this::known);
         this.signals = new RunnerSignals(this::look, this::runners, tools.images());
         this.watch = new EngineWatch(tools, signals);
@@ -170,7 +170,7 @@ public final class Worker implements AutoCloseable {
         return tools.leases();
     }
 
-    public Absence absence() {
+    public DisconnectionTracker absence() {
         return absence;
     }
 
@@ -217,7 +217,7 @@ public final class Worker implements AutoCloseable {
     }
 
     /** Replaces all registry credentials. Call before passing the state that they came with to {@link #follow}. */
-    void logIn(Map<Logins.Key, RegistryLogin> logins) {
+    void logIn(Map<RegistryCredentialCache.Key, RegistryLogin> logins) {
         tools.logins().replace(logins);
     }
 

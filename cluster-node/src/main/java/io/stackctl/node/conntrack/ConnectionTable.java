@@ -50,11 +50,11 @@ public final class ConnectionTable implements AutoCloseable {
      * Deletes the matching entries, so that the next packet is routed afresh. If the kernel's list cannot be read, logs
      * a warning and leaves the entries.
      */
-    public void forget(Collection<Connections> all) {
-        var byAnswering = all.stream().collect(Collectors.groupingBy(Connections::answering));
+    public void forget(Collection<ConnectionSelector> all) {
+        var byAnswering = all.stream().collect(Collectors.groupingBy(ConnectionSelector::answering));
         remove(
                 byAnswering.keySet(),
-                all.stream().allMatch(Connections::datagrams),
+                all.stream().allMatch(ConnectionSelector::datagrams),
                 connection -> byAnswering.getOrDefault(connection.answering(), List.of()).stream()
                         .anyMatch(some -> some.include(connection)));
     }

@@ -13,21 +13,21 @@ import java.util.stream.Stream;
  * further listing.
  */
 public final class EndingConnections {
-    private final Consumer<Set<Connections>> forget;
+    private final Consumer<Set<ConnectionSelector>> forget;
 
     /** Bounded by the number of addresses in the cluster. */
-    private final Set<Connections> waiting = new HashSet<>();
+    private final Set<ConnectionSelector> waiting = new HashSet<>();
 
-    private Set<Connections> taken = Set.of();
+    private Set<ConnectionSelector> taken = Set.of();
     private boolean working;
 
     /** {@code forget} is typically {@link ConnectionTable#forget}. */
-    public EndingConnections(Consumer<Set<Connections>> forget) {
+    public EndingConnections(Consumer<Set<ConnectionSelector>> forget) {
         this.forget = forget;
     }
 
     /** Queues the deletions without blocking. */
-    public synchronized void add(Collection<Connections> ended) {
+    public synchronized void add(Collection<ConnectionSelector> ended) {
         waiting.addAll(ended);
         if (!working && !waiting.isEmpty()) {
             working = true;
@@ -43,7 +43,7 @@ public final class EndingConnections {
     public synchronized void await(Predicate<InetAddress> answering) throws InterruptedException {
         while (working
                 && Stream.concat(waiting.stream(), taken.stream())
-                        .map(Connections::answering)
+                        .map(ConnectionSelector::answering)
                         .anyMatch(answering)) {
             wait();
         }
@@ -60,7 +60,7 @@ public final class EndingConnections {
         }
     }
 
-    private synchronized Set<Connections> take() {
+    private synchronized Set<ConnectionSelector> take() {
         taken = Set.copyOf(waiting);
         waiting.clear();
         working = !taken.isEmpty();

@@ -15,7 +15,7 @@ import io.stackctl.node.control.api.StackLocks;
 import io.stackctl.node.control.event.EventLog;
 import io.stackctl.node.control.event.EventService;
 import io.stackctl.node.control.exec.CommandService;
-import io.stackctl.node.control.leader.AnsweringManagers;
+import io.stackctl.node.control.leader.ReachableManagers;
 import io.stackctl.node.control.leader.ElectedLeader;
 import io.stackctl.node.control.leader.ForwardedCaller;
 import io.stackctl.node.control.leader.Forwarding;
@@ -23,9 +23,9 @@ import io.stackctl.node.control.leader.Freshness;
 import io.stackctl.node.control.leader.LeaderAddress;
 import io.stackctl.node.control.leader.LeaderLimits;
 import io.stackctl.node.control.leader.Peers;
-import io.stackctl.node.control.leader.Reads;
+import io.stackctl.node.control.leader.ReadRouter;
 import io.stackctl.node.control.leader.Recovery;
-import io.stackctl.node.control.leader.VoterKeeper;
+import io.stackctl.node.control.leader.VoterReconciler;
 import io.stackctl.node.control.logs.TaskLogs;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.CronTimetable;
@@ -35,25 +35,25 @@ import io.stackctl.node.control.loop.SafeMode;
 import io.stackctl.node.control.loop.TickSource;
 import io.stackctl.node.control.operation.OperationService;
 import io.stackctl.node.control.probe.PortCheck;
-import io.stackctl.node.control.probe.WayService;
+import io.stackctl.node.control.probe.ConnectivityService;
 import io.stackctl.node.control.request.Certificates;
-import io.stackctl.node.control.request.FoundCluster;
-import io.stackctl.node.control.request.StandAlone;
+import io.stackctl.node.control.request.InitializeCluster;
+import io.stackctl.node.control.request.RecoverAsSoleManager;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.CertificateService;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.control.session.LogBroker;
 import io.stackctl.node.control.session.RenewalService;
-import io.stackctl.node.limits.Looks;
-import io.stackctl.node.metrics.ManagerMeasures;
+import io.stackctl.node.limits.PollIntervals;
+import io.stackctl.node.metrics.ManagerMetricsSnapshot;
 import io.stackctl.node.store.Quorum;
 import io.stackctl.node.store.Store;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.Access;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.NodePort;
-import io.stackctl.node.trust.ToolServer;
+import io.stackctl.node.trust.DockerApiServerSubject;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Reconciler;
@@ -78,7 +78,7 @@ public final class ControlPlane implements AutoCloseable {
     private final Publisher publisher;
     private final AgentService agents;
     private final ControlService control;
-    private final WayService ways;
+    private final ConnectivityService ways;
     private final CommandService commands;
     private final EventLog happened;
     private final EventService events;
@@ -89,7 +89,7 @@ public final class ControlPlane implements AutoCloseable {
     private final Forwarding forwarding;
     private final Freshness freshness;
     private final Peers peers;
-    private final VoterKeeper voters;
+    private final VoterReconciler voters;
 
     /**
      * Wires the components without starting them.
@@ -146,17 +146,17 @@ public final class ControlPlane implements AutoCloseable {
                 locks,
                 certificates,
                 diagnosis,
-                new AnsweringManagers(peers.quorum()),
+                new ReachableManagers(peers.quorum()),
                 new PortCheck(publisher::state, agents.hosts()));
-        this.ways = new WayService(publisher::state, agents.survey(), agents.hosts());
+        this.ways = new ConnectivityService(publisher::state, agents.survey(), agents.hosts());
         this.freshness = new Freshness(peers.quorum());
         this.forwarding = new Forwarding(
                 self,
                 loop::leading,
                 new ElectedLeader(self, leader::node, peers.channels(), ElectedLeader.Pause.REAL),
-                Optional.of(new Reads(self, publisher::state, freshness)),
+                Optional.of(new ReadRouter(self, publisher::state, freshness)),
                 new ForwardedCaller(publisher::state, InstantSource.system()));
-        this.voters = new VoterKeeper(peers.self(), seen -> after(seen, Looks.VOTER), loop::leading, peers.quorum());
+        this.voters = new VoterReconciler(peers.self(), seen -> after(seen, PollIntervals.VOTER), loop::leading, peers.quorum());
     }
 
     private static TickSource reconciler() {
@@ -216,7 +216,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /** Issues a server certificate for this node's remote Docker Engine API endpoint. */
-    public String certify(ToolServer server, byte[] signingRequest) throws TrustException {
+    public String certify(DockerApiServerSubject server, byte[] signingRequest) throws TrustException {
         try {
             return certificates.server(server, signingRequest);
         } catch (StatusException e) {
@@ -231,7 +231,7 @@ public final class ControlPlane implements AutoCloseable {
      */
     public ClusterState after(Revision seen, Duration limit) throws InterruptedException {
         var _ = publisher.after(seen, limit);
-        TimeUnit.NANOSECONDS.sleep(Looks.CALM.toNanos());
+        TimeUnit.NANOSECONDS.sleep(PollIntervals.CALM.toNanos());
         return publisher.state();
     }
 
@@ -255,10 +255,10 @@ public final class ControlPlane implements AutoCloseable {
         return loop.leading();
     }
 
-    public ManagerMeasures measures() {
+    public ManagerMetricsSnapshot measures() {
         var quorum = peers.quorum().get();
         var state = publisher.state();
-        return new ManagerMeasures(
+        return new ManagerMetricsSnapshot(
                 state,
                 happened.counts(),
                 loop.leading(),
@@ -273,7 +273,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /** Initializes a new cluster in this empty store, with this node as its first manager. */
-    public void found(FoundCluster request, Duration limit) throws StatusException, InterruptedException {
+    public void found(InitializeCluster request, Duration limit) throws StatusException, InterruptedException {
         Replies.await(loop.askOnceLeading(request, limit));
     }
 
@@ -292,7 +292,7 @@ public final class ControlPlane implements AutoCloseable {
     public List<Node> recover(RequestId id) throws StatusException, InterruptedException {
         new Recovery(peers.quorum(), publisher::state).standAlone();
         // This manager's leadership of the previous group may only now be ending.
-        return Replies.await(loop.askOnceLeading(new StandAlone(id, peers.self().node()), LeaderLimits.FIRST_ELECTION));
+        return Replies.await(loop.askOnceLeading(new RecoverAsSoleManager(id, peers.self().node()), LeaderLimits.FIRST_ELECTION));
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class DnsServer implements AutoCloseable {
 
     /** Switches to this directory. Queries in progress keep using the previous one. */
     public void use(Directory directory) {
-        responder.use(new Names(directory));
+        responder.use(new NameResolver(directory));
     }
 
     /** Calls {@link #listenOn(Set, int)} with the configured port. */

@@ -14,13 +14,13 @@ final class Responder {
     private final LongAdder answered = new LongAdder();
     private final LongAdder passedOn = new LongAdder();
     /** Empty just after the daemon starts. Queries then get no response, so clients retry. */
-    private volatile Optional<Names> names = Optional.empty();
+    private volatile Optional<NameResolver> names = Optional.empty();
 
     Responder(Upstream upstream) {
         this.upstream = upstream;
     }
 
-    void use(Names names) {
+    void use(NameResolver names) {
         this.names = Optional.of(names);
     }
 
@@ -55,14 +55,14 @@ final class Responder {
     }
 
     private void respond(
-            InetAddress client, Query query, Names current, boolean tcp, EventLoop loop, Consumer<byte[]> answer) {
+            InetAddress client, Query query, NameResolver current, boolean tcp, EventLoop loop, Consumer<byte[]> answer) {
         int maxBytes = tcp ? TCP_ANSWER_BYTES : query.udpAnswerBytes(DnsLimits.UDP_ANSWER_BYTES);
         var found = current.find(client, query.question());
-        (found instanceof Names.Found.Unknown ? passedOn : answered).increment();
+        (found instanceof NameResolver.Found.Unknown ? passedOn : answered).increment();
         switch (found) {
-            case Names.Found.Addresses(var addresses) -> answer.accept(Messages.addresses(query, addresses, maxBytes));
-            case Names.Found.HostName(var name) -> answer.accept(Messages.hostName(query, name, maxBytes));
-            case Names.Found.Unknown() ->
+            case NameResolver.Found.Addresses(var addresses) -> answer.accept(Messages.addresses(query, addresses, maxBytes));
+            case NameResolver.Found.HostName(var name) -> answer.accept(Messages.hostName(query, name, maxBytes));
+            case NameResolver.Found.Unknown() ->
                 // A UDP client is told to retry over TCP, so fetching the complete response for it would be wasted.
                 upstream.ask(
                         query,

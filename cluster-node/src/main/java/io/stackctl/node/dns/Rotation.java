@@ -23,7 +23,7 @@ final class Rotation {
     }
 
     /** Returns the addresses of the requested kind. A query that gets none does not advance the rotation. */
-    List<InetAddress> next(Names.Kind kind) {
+    List<InetAddress> next(NameResolver.Kind kind) {
         var fitting = new ArrayList<InetAddress>(addresses.size());
         for (InetAddress address : addresses) {
             if (kind.accepts(address)) {

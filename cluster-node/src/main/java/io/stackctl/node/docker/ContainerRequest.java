@@ -1,7 +1,7 @@
 package io.stackctl.node.docker;
 
-import io.stackctl.node.docker.ContainerOrder.Endpoint;
-import io.stackctl.node.docker.ContainerOrder.Networking;
+import io.stackctl.node.docker.ContainerDefinition.Endpoint;
+import io.stackctl.node.docker.ContainerDefinition.Networking;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Ipv4Address;
@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ContainerRequest {
     private ContainerRequest() {}
 
-    static ObjectNode of(ContainerOrder order, EngineTraits engine) {
+    static ObjectNode of(ContainerDefinition order, EngineTraits engine) {
         var spec = order.spec().container();
         var body = object();
         body.put("Image", spec.image());
@@ -55,7 +55,7 @@ final class ContainerRequest {
     }
 
     /** Returns the lowest API version that can express the order. */
-    static ApiVersion needs(ContainerOrder order) {
+    static ApiVersion needs(ContainerDefinition order) {
         return order.mounts().stream()
                         .anyMatch(mount -> mount instanceof MountSpec.Volume volume
                                 && volume.subpath().isPresent())
@@ -64,7 +64,7 @@ final class ContainerRequest {
     }
 
     /** Returns warnings for what an engine with this API version, or with SELinux, would silently ignore. */
-    static List<String> unheard(ContainerOrder order, ApiVersion engine, boolean labels) {
+    static List<String> unheard(ContainerDefinition order, ApiVersion engine, boolean labels) {
         var unheard = new ArrayList<String>();
         boolean startInterval = order.spec()
                 .container()
@@ -114,7 +114,7 @@ final class ContainerRequest {
     }
 
     /** Exposes the service's ports. Only host-mode ports are also bound; routing mesh ports need no binding. */
-    private static void ports(ObjectNode body, ContainerOrder order) {
+    private static void ports(ObjectNode body, ContainerDefinition order) {
         var exposed = object();
         order.spec().ports().forEach(port -> exposed.putObject(name(port)));
         if (!exposed.isEmpty()) {
@@ -122,7 +122,7 @@ final class ContainerRequest {
         }
     }
 
-    private static ObjectNode bindings(ContainerOrder order) {
+    private static ObjectNode bindings(ContainerDefinition order) {
         var bindings = object();
         for (var port : order.spec().ports()) {
             if (port.mode() == PortSpec.PublishMode.HOST) {
@@ -139,7 +139,7 @@ final class ContainerRequest {
         return port.target() + "/" + port.protocol().text();
     }
 
-    private static ObjectNode host(ContainerOrder order, EngineTraits engine) {
+    private static ObjectNode host(ContainerDefinition order, EngineTraits engine) {
         var spec = order.spec().container();
         var host = object();
         // The managers decide on restarts. A restart by the engine would hide the exit.
@@ -168,7 +168,7 @@ final class ContainerRequest {
     }
 
     /** On cluster networks the daemon supplies resolv.conf. Elsewhere the engine writes it. */
-    private static void networking(ObjectNode host, ContainerOrder order) {
+    private static void networking(ObjectNode host, ContainerDefinition order) {
         switch (order.networking()) {
             case Networking.Own(var endpoints) -> {
                 host.put("NetworkMode", endpoints.getFirst().network());

@@ -69,7 +69,7 @@ public interface ContainerRuntime extends AutoCloseable {
     void removeNetwork(String id) throws RuntimeFailure;
 
     /** Returns the running containers on cluster networks that are not tasks. */
-    default List<JoinedContainer> joined() throws RuntimeFailure {
+    default List<StandaloneAttachment> joined() throws RuntimeFailure {
         return List.of();
     }
 
@@ -104,7 +104,7 @@ public interface ContainerRuntime extends AutoCloseable {
      * Creates a container without starting it. An existing container of the same task is completed if necessary and
      * returned. Any other name clash fails with {@link RuntimeFailure.Kind#CONFLICT}.
      */
-    Created create(ContainerOrder order) throws RuntimeFailure;
+    Created create(ContainerDefinition order) throws RuntimeFailure;
 
     /** Starts a container unless it is already running. */
     void start(String container) throws RuntimeFailure;
@@ -134,7 +134,7 @@ public interface ContainerRuntime extends AutoCloseable {
     LogStream logs(String container, LogQuery query) throws RuntimeFailure;
 
     /** Returns the client operations on a container, without checking that it exists. */
-    ContainerUses uses(String container);
+    ContainerOperations uses(String container);
 
     @Override
     void close();

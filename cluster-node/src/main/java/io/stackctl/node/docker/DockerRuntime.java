@@ -1,8 +1,8 @@
 package io.stackctl.node.docker;
 
 import io.stackctl.cluster.NetworkId;
-import io.stackctl.node.docker.ContainerOrder.Endpoint;
-import io.stackctl.node.docker.ContainerOrder.Networking;
+import io.stackctl.node.docker.ContainerDefinition.Endpoint;
+import io.stackctl.node.docker.ContainerDefinition.Networking;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.NetworkAssignment;
@@ -28,7 +28,7 @@ public final class DockerRuntime implements ContainerRuntime {
     private final EngineHttp http;
     private final Owner owner;
     private final EngineNetworks networks;
-    private final OddInterfaces interfaces;
+    private final LegacyMacInterfaces interfaces;
     private final EngineResolver resolver = new EngineResolver(Path.of("/"));
 
     /** {@code address} is a URI such as {@code unix:///var/run/docker.sock}. Does not contact the engine. */
@@ -36,7 +36,7 @@ public final class DockerRuntime implements ContainerRuntime {
         this.http = new EngineHttp(address);
         this.owner = owner;
         this.networks = new EngineNetworks(http, owner);
-        this.interfaces = new OddInterfaces(http, owner);
+        this.interfaces = new LegacyMacInterfaces(http, owner);
     }
 
     @Override
@@ -168,12 +168,12 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public List<JoinedContainer> joined() throws RuntimeFailure {
+    public List<StandaloneAttachment> joined() throws RuntimeFailure {
         return networks.joined();
     }
 
     @Override
-    public Created create(ContainerOrder ordered) throws RuntimeFailure {
+    public Created create(ContainerDefinition ordered) throws RuntimeFailure {
         var order = ordered.with(networks.name(ordered.networking()));
         var call = EngineCall.post("containers", "create")
                 .with("name", order.name())
@@ -200,7 +200,7 @@ public final class DockerRuntime implements ContainerRuntime {
         }
     }
 
-    private static List<String> connected(ContainerOrder order, EngineTraits engine) {
+    private static List<String> connected(ContainerDefinition order, EngineTraits engine) {
         return switch (order.networking()) {
             case Networking.Own own ->
                 ContainerRequest.atCreation(own, engine).stream()
@@ -211,7 +211,7 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     /** Connects the networks that were not included in the create request. */
-    private void connect(String container, ContainerOrder order, List<String> connected) throws RuntimeFailure {
+    private void connect(String container, ContainerDefinition order, List<String> connected) throws RuntimeFailure {
         if (order.networking() instanceof Networking.Own(var endpoints)) {
             for (Endpoint endpoint : endpoints) {
                 if (!connected.contains(endpoint.network())) {
@@ -318,8 +318,8 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public ContainerUses uses(String container) {
-        return new EngineUses(http, container);
+    public ContainerOperations uses(String container) {
+        return new EngineContainerOperations(http, container);
     }
 
     private static ObjectNode filters() {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** An attachment to a container's main process, which keeps running after the client detaches. */
-record EngineAttachment(EngineHttp http, String container) implements EngineConversation.Partner {
+record EngineAttachment(EngineHttp http, String container) implements EngineProcessStream.Partner {
     static ContainerCommand start(EngineHttp http, String container, boolean input) throws RuntimeFailure {
         boolean terminal = http.call(EngineCall.get("containers", container, "json"))
                 .path("Config")
@@ -17,7 +17,7 @@ record EngineAttachment(EngineHttp http, String container) implements EngineConv
                 .with("stderr", true);
         try {
             var stream = EngineStream.open(http.address(), call.target(http.speak(call)), "");
-            return new EngineConversation(http, new EngineAttachment(http, container), terminal, stream);
+            return new EngineProcessStream(http, new EngineAttachment(http, container), terminal, stream);
         } catch (IOException failure) {
             throw http.lost(failure);
         }

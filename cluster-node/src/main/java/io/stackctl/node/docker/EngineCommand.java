@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** An exec instance in a container. */
-record EngineCommand(EngineHttp http, String id) implements EngineConversation.Partner {
+record EngineCommand(EngineHttp http, String id) implements EngineProcessStream.Partner {
     static ContainerCommand start(EngineHttp http, String container, ContainerCommand.Order order)
             throws RuntimeFailure {
         var body = ContainerRequest.object();
@@ -32,7 +32,7 @@ record EngineCommand(EngineHttp http, String id) implements EngineConversation.P
         var call = EngineCall.post("exec", id, "start");
         try {
             var stream = EngineStream.open(http.address(), call.target(http.speak(call)), start.toString());
-            var command = new EngineConversation(
+            var command = new EngineProcessStream(
                     http, new EngineCommand(http, id), order.terminal().isPresent(), stream);
             if (!sized && order.terminal().isPresent()) {
                 // Older engines accept the size only after the command has started.

@@ -21,7 +21,7 @@ record EngineFiles(EngineHttp http, String container) {
         return call.with("path", path);
     }
 
-    Optional<ContainerUses.Kind> look(String path) throws RuntimeFailure {
+    Optional<ContainerOperations.Kind> look(String path) throws RuntimeFailure {
         var there = path;
         for (int link = 0; link <= EngineLimits.LINKS; link++) {
             try (var response = http.open(archive(EngineCall.head("containers", container, "archive"), there))) {
@@ -30,7 +30,7 @@ record EngineFiles(EngineHttp http, String container) {
                         new String(Base64.getDecoder().decode(header), StandardCharsets.UTF_8));
                 long mode = stat.path("mode").asLong(0);
                 if ((mode & LINK) == 0) {
-                    return Optional.of((mode & FOLDER) == 0 ? ContainerUses.Kind.FILE : ContainerUses.Kind.FOLDER);
+                    return Optional.of((mode & FOLDER) == 0 ? ContainerOperations.Kind.FILE : ContainerOperations.Kind.FOLDER);
                 }
                 there = stat.path("linkTarget").asString("");
             } catch (RuntimeFailure failure) {

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 final class EngineLogs implements LogStream {
     private final EngineHttp http;
     private final Response response;
-    private final LogPieces pieces;
+    private final EngineLogChunkReader pieces;
     private final LogLines lines;
     private OptionalLong begin = OptionalLong.empty();
     private long count;
@@ -22,7 +22,7 @@ final class EngineLogs implements LogStream {
     EngineLogs(EngineHttp http, Response response, boolean terminal, int longest) {
         this.http = http;
         this.response = response;
-        this.pieces = new LogPieces(response.getBody(), terminal);
+        this.pieces = new EngineLogChunkReader(response.getBody(), terminal);
         this.lines = new LogLines(longest);
     }
 
@@ -44,7 +44,7 @@ final class EngineLogs implements LogStream {
     }
 
     private void read() throws RuntimeFailure {
-        Optional<LogPiece> piece = Optional.empty();
+        Optional<EngineLogChunk> piece = Optional.empty();
         try {
             piece = pieces.next();
         } catch (IOException failure) {

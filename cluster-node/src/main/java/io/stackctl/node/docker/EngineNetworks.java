@@ -1,8 +1,8 @@
 package io.stackctl.node.docker;
 
 import io.stackctl.cluster.NetworkId;
-import io.stackctl.node.docker.ContainerOrder.Endpoint;
-import io.stackctl.node.docker.ContainerOrder.Networking;
+import io.stackctl.node.docker.ContainerDefinition.Endpoint;
+import io.stackctl.node.docker.ContainerDefinition.Networking;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.NetworkAssignment;
@@ -220,10 +220,10 @@ final class EngineNetworks {
 
     private static void refuseUsed(NetworkAssignment network) throws RuntimeFailure {
         var own = Bridge.name(network.id());
-        refuseUsed(network, network.subnet().toString(), MachineAddresses.userOf(network.subnet(), own));
+        refuseUsed(network, network.subnet().toString(), HostSubnetConflicts.userOf(network.subnet(), own));
         if (network.ipv6().isPresent()) {
             var ipv6 = network.ipv6().get();
-            refuseUsed(network, ipv6.toString(), MachineAddresses.userOf(ipv6, own));
+            refuseUsed(network, ipv6.toString(), HostSubnetConflicts.userOf(ipv6, own));
         }
     }
 
@@ -303,18 +303,18 @@ final class EngineNetworks {
     }
 
     /** Returns the running containers on attachable networks that are not tasks. */
-    List<JoinedContainer> joined() throws RuntimeFailure {
+    List<StandaloneAttachment> joined() throws RuntimeFailure {
         if (names.isEmpty()) {
             return List.of();
         }
         var filters = ContainerRequest.object();
         var wanted = filters.putArray("network");
         names.values().forEach(wanted::add);
-        var joined = new ArrayList<JoinedContainer>();
+        var joined = new ArrayList<StandaloneAttachment>();
         for (var container : http.call(EngineCall.get("containers", "json").with("filters", filters.toString()))) {
             if (container.path("Labels").path(Labels.NODE).isMissingNode()) {
                 http.find(EngineCall.get("containers", container.path("Id").asString(""), "json"))
-                        .ifPresent(known -> joined.addAll(JoinedContainers.read(known, this::named)));
+                        .ifPresent(known -> joined.addAll(StandaloneAttachments.read(known, this::named)));
             }
         }
         return joined;

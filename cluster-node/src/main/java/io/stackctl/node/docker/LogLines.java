@@ -32,7 +32,7 @@ final class LogLines {
         this.longest = longest;
     }
 
-    void add(LogPiece piece) {
+    void add(EngineLogChunk piece) {
         var line = piece.stderr() ? stderr : stdout;
         if (line.begun && line.text.size() + piece.text().size() > longest) {
             line.text.writeBytes(CUT.getBytes(StandardCharsets.UTF_8));

@@ -1,6 +1,6 @@
 package io.stackctl.node.docker;
 
-import io.stackctl.node.docker.ContainerOrder.FileBind;
+import io.stackctl.node.docker.ContainerDefinition.FileBind;
 import io.stackctl.spec.MountSpec;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -10,7 +10,7 @@ final class MountRequest {
     private MountRequest() {}
 
     /** {@code labels} means that the container can read only files that have its SELinux label. */
-    static void add(ObjectNode host, ContainerOrder order, boolean labels) {
+    static void add(ObjectNode host, ContainerDefinition order, boolean labels) {
         var mounts = host.putArray("Mounts");
         for (var mount : order.mounts()) {
             switch (mount) {

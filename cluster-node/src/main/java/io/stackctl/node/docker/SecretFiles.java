@@ -1,7 +1,7 @@
 package io.stackctl.node.docker;
 
 import io.stackctl.cluster.Bytes;
-import io.stackctl.node.docker.ContainerOrder.FileBind;
+import io.stackctl.node.docker.ContainerDefinition.FileBind;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.AssignedFile.Kind;
 import java.io.IOException;

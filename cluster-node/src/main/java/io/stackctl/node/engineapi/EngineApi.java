@@ -9,10 +9,10 @@ import io.stackctl.node.engineapi.calls.ControlSwarm;
 import io.stackctl.node.engineapi.calls.DaemonState;
 import io.stackctl.node.engineapi.http.ApiServer;
 import io.stackctl.node.engineapi.http.EngineAddress;
-import io.stackctl.node.engineapi.http.ToolPort;
+import io.stackctl.node.engineapi.http.RemoteApiPort;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints;
 import io.stackctl.node.net.EventLoops;
-import io.stackctl.node.trust.ToolGate;
+import io.stackctl.node.trust.DockerApiGate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -56,7 +56,7 @@ public final class EngineApi implements AutoCloseable {
     }
 
     /** Serves the same API to remote clients. */
-    public ToolPort listen(InetSocketAddress address, ToolGate gate) throws IOException {
+    public RemoteApiPort listen(InetSocketAddress address, DockerApiGate gate) throws IOException {
         return server.listen(address, gate);
     }
 

@@ -19,11 +19,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * The other methods may be called from any thread at any time.
  */
 public final class IngressProxy implements AutoCloseable {
-    private final Shared shared;
+    private final ProxyContext shared;
     private final Map<PublishedPort, Listener> listeners = new ConcurrentHashMap<>();
 
     public IngressProxy(EventLoops loops, IngressSettings settings) {
-        this.shared = new Shared(loops, settings);
+        this.shared = new ProxyContext(loops, settings);
     }
 
     /**

@@ -19,15 +19,15 @@ record Listener(Channel socket, Acceptor acceptor) {
         record Failed(Throwable cause) implements Opening {}
     }
 
-    static Opening open(Shared shared, Frontend frontend) {
+    static Opening open(ProxyContext shared, Frontend frontend) {
         return switch (frontend.port().protocol()) {
             case TCP -> openTcp(shared, frontend);
             case UDP -> openUdp(shared, frontend);
         };
     }
 
-    private static Opening openTcp(Shared shared, Frontend frontend) {
-        var acceptor = new TcpAcceptor(shared, new Tables(shared, frontend), frontend);
+    private static Opening openTcp(ProxyContext shared, Frontend frontend) {
+        var acceptor = new TcpAcceptor(shared, new BackendLists(shared, frontend), frontend);
         PublishedPort port = frontend.port();
         return opening(
                 acceptor,
@@ -48,10 +48,10 @@ record Listener(Channel socket, Acceptor acceptor) {
                         .bind(port.socketAddress()));
     }
 
-    private static Opening openUdp(Shared shared, Frontend frontend) {
+    private static Opening openUdp(ProxyContext shared, Frontend frontend) {
         EventLoop loop = shared.loops().group().next();
         PublishedPort port = frontend.port();
-        var flows = new UdpFlows(shared, new Tables(shared, frontend), port, loop);
+        var flows = new UdpFlows(shared, new BackendLists(shared, frontend), port, loop);
         var bootstrap = new Bootstrap()
                 .group(loop)
                 .channelFactory(() -> shared.loops().newDatagram(port.address()))

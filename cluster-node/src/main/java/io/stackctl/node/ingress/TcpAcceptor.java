@@ -24,8 +24,8 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     private static final int KEEP_ALIVE_INTERVAL = 30;
     private static final int KEEP_ALIVE_PROBES = 4;
 
-    private final Shared shared;
-    private final Tables tables;
+    private final ProxyContext shared;
+    private final BackendLists tables;
     private final AtomicInteger connections = new AtomicInteger();
 
     /** Connections that wait for a first backend. */
@@ -35,7 +35,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     private volatile boolean proxyProtocol;
     private volatile boolean closed;
 
-    TcpAcceptor(Shared shared, Tables tables, Frontend frontend) {
+    TcpAcceptor(ProxyContext shared, BackendLists tables, Frontend frontend) {
         this.shared = shared;
         this.tables = tables;
         this.hold = frontend.hold();

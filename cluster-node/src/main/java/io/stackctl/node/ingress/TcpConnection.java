@@ -17,14 +17,14 @@ import java.util.concurrent.TimeUnit;
  * is no backend at all. Everything except {@link #wake} runs on the client's event loop.
  */
 final class TcpConnection {
-    private final Shared shared;
+    private final ProxyContext shared;
     private final TcpAcceptor acceptor;
     private final RelayEnd client;
     private final Backends backends;
     private final Set<String> tried = new HashSet<>();
     private Optional<ScheduledFuture<?>> holdEnds = Optional.empty();
 
-    TcpConnection(Shared shared, TcpAcceptor acceptor, RelayEnd client, Backends backends) {
+    TcpConnection(ProxyContext shared, TcpAcceptor acceptor, RelayEnd client, Backends backends) {
         this.shared = shared;
         this.acceptor = acceptor;
         this.client = client;

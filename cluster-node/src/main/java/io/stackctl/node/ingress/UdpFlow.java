@@ -27,7 +27,7 @@ final class UdpFlow {
     private long lastHeard = System.nanoTime();
 
     /** Connects the socket, which sends no packet. The receiver of a reply must release its buffer. */
-    UdpFlow(Shared shared, Backend backend, EventLoop loop, Consumer<ByteBuf> reply) {
+    UdpFlow(ProxyContext shared, Backend backend, EventLoop loop, Consumer<ByteBuf> reply) {
         this.backend = backend;
         this.loop = loop;
         this.reply = reply;

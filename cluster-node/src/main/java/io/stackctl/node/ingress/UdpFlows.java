@@ -26,8 +26,8 @@ final class UdpFlows implements Acceptor {
     /** The kernel truncates a datagram that does not fit its buffer, so every buffer has the maximum size. */
     static final FixedRecvByteBufAllocator WHOLE_DATAGRAMS = new FixedRecvByteBufAllocator(0xFFFF);
 
-    private final Shared shared;
-    private final Tables tables;
+    private final ProxyContext shared;
+    private final BackendLists tables;
     private final EventLoop loop;
     private final ReplySockets replySockets;
     private final ScheduledFuture<?> sweep;
@@ -38,7 +38,7 @@ final class UdpFlows implements Acceptor {
     /** A client and the local address that it sends to, from which replies must come. */
     private record Conversation(InetSocketAddress client, InetAddress asked) {}
 
-    UdpFlows(Shared shared, Tables tables, PublishedPort port, EventLoop loop) {
+    UdpFlows(ProxyContext shared, BackendLists tables, PublishedPort port, EventLoop loop) {
         this.shared = shared;
         this.tables = tables;
         this.loop = loop;

@@ -11,9 +11,9 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.request.ClusterRequests;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.docker.ContainerRuntime;
-import io.stackctl.node.docker.MachineNetworks;
+import io.stackctl.node.docker.HostNetworkScanner;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.store.UnlockKey;
@@ -75,21 +75,21 @@ public final class ClusterInit {
                     listen,
                     address,
                     HostAddresses.dataPath(request.getDataPathAddress()));
-        } catch (HostAddresses.Unclear unclear) {
+        } catch (HostAddresses.InvalidAddressException unclear) {
             throw invalid(String.valueOf(unclear.getMessage()));
         } catch (IOException taken) {
             throw Status.FAILED_PRECONDITION.withDescription(taken.getMessage()).asException();
         }
     }
 
-    public static FoundCluster read(
+    public static InitializeCluster read(
             InitClusterRequest request, RequestId id, NodeIdentity identity, Function<Owner, ContainerRuntime> engines)
             throws StatusException {
         return read(request, id, identity, EngineStatus.isInDockerSwarm(engines));
     }
 
     /** {@code besideSwarm} means that this host's engine is also in swarm mode. */
-    static FoundCluster read(InitClusterRequest request, RequestId id, NodeIdentity identity, boolean besideSwarm)
+    static InitializeCluster read(InitClusterRequest request, RequestId id, NodeIdentity identity, boolean besideSwarm)
             throws StatusException {
         var down = request.getNodeDownAfterMillis() == 0
                 ? ClusterSettings.INITIAL.nodeDownAfter()
@@ -108,7 +108,7 @@ public final class ClusterInit {
         if (samePort.isPresent()) {
             throw invalid(samePort.get());
         }
-        return new FoundCluster(
+        return new InitializeCluster(
                 id,
                 identity.cluster(),
                 identity.node(),
@@ -123,7 +123,7 @@ public final class ClusterInit {
                 trust(request, life),
                 request.getAutolock() ? Optional.of(UnlockKey.create()) : Optional.empty(),
                 dataPathPort,
-                dataPathRange(request, pools, new MachineNetworks(Path.of("/")).besides(List.of())),
+                dataPathRange(request, pools, new HostNetworkScanner(Path.of("/")).besides(List.of())),
                 request.getWireguardPort());
     }
 

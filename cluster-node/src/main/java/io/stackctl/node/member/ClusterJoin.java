@@ -9,7 +9,7 @@ import io.stackctl.node.net.EventLoops;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.CertificateFiles;
 import io.stackctl.node.trust.JoinToken;
-import io.stackctl.node.trust.Joining;
+import io.stackctl.node.trust.JoinClient;
 import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.TrustException;
@@ -47,8 +47,8 @@ public final class ClusterJoin {
         var availability = NodeCodec.toMessage(ClusterInit.availability(request.getAvailability()));
         try {
             NodeEndpoint.check(listen);
-            var wish = new Joining.Wish(ids.next(), token, availability, Host.name(), address.toString());
-            var joined = new Joining(loops, InstantSource.system()).join(wish, managers);
+            var wish = new JoinClient.JoinParameters(ids.next(), token, availability, Host.name(), address.toString());
+            var joined = new JoinClient(loops, InstantSource.system()).join(wish, managers);
             var certificate = joined.credentials().certificate();
             var identity = new NodeIdentity(certificate.cluster(), certificate.node(), 1, listen, address, dataPath);
             new CertificateFiles(config.dataDirectory().resolve(Membership.CERTIFICATES)).write(joined.credentials());
@@ -74,14 +74,14 @@ public final class ClusterJoin {
         var token = JoinToken.parse(request.getToken()).orElseThrow(() -> invalid("invalid join token"));
         var managers = managers(request);
         try {
-            var wish = new Joining.Wish(
+            var wish = new JoinClient.JoinParameters(
                     ids.next(),
                     token,
                     NodeAvailabilityMessage.NODE_AVAILABILITY_UNSPECIFIED,
                     Host.name(),
                     "",
                     Optional.of(ended));
-            var joined = new Joining(loops, InstantSource.system()).join(wish, managers);
+            var joined = new JoinClient(loops, InstantSource.system()).join(wish, managers);
             keep(managers, joined.managers());
             files.write(joined.credentials());
             return joined.warning();
@@ -125,7 +125,7 @@ public final class ClusterJoin {
     private static PeerAddress listen(JoinClusterRequest request) throws StatusException {
         try {
             return HostAddresses.listening(request.getListenAddress());
-        } catch (HostAddresses.Unclear unclear) {
+        } catch (HostAddresses.InvalidAddressException unclear) {
             throw invalid(String.valueOf(unclear.getMessage()));
         }
     }
@@ -133,7 +133,7 @@ public final class ClusterJoin {
     private static String dataPath(JoinClusterRequest request) throws StatusException {
         try {
             return HostAddresses.dataPath(request.getDataPathAddress());
-        } catch (HostAddresses.Unclear unclear) {
+        } catch (HostAddresses.InvalidAddressException unclear) {
             throw invalid(String.valueOf(unclear.getMessage()));
         }
     }
@@ -145,7 +145,7 @@ public final class ClusterJoin {
         }
         try {
             return HostAddresses.advertised(request.getAdvertiseAddress(), listen);
-        } catch (HostAddresses.Unclear unclear) {
+        } catch (HostAddresses.InvalidAddressException unclear) {
             throw invalid(String.valueOf(unclear.getMessage()));
         }
     }

@@ -80,7 +80,7 @@ public final class ClusterRestore {
     private static PeerAddress listen(RestoreOptionsMessage options) throws StatusException {
         try {
             return HostAddresses.listening(options.getListenAddress());
-        } catch (HostAddresses.Unclear unclear) {
+        } catch (HostAddresses.InvalidAddressException unclear) {
             throw ClusterInit.invalid(String.valueOf(unclear.getMessage()));
         }
     }
@@ -88,7 +88,7 @@ public final class ClusterRestore {
     private static PeerAddress address(RestoreOptionsMessage options, PeerAddress listen) throws StatusException {
         try {
             return HostAddresses.advertised(options.getAdvertiseAddress(), listen);
-        } catch (HostAddresses.Unclear unclear) {
+        } catch (HostAddresses.InvalidAddressException unclear) {
             throw ClusterInit.invalid(String.valueOf(unclear.getMessage()));
         }
     }

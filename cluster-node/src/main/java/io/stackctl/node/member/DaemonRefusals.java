@@ -2,7 +2,7 @@ package io.stackctl.node.member;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 
 /** The errors for commands that the node's membership or role does not allow. */
 public final class DaemonRefusals {
@@ -17,7 +17,7 @@ public final class DaemonRefusals {
     }
 
     public static StatusException alreadyMember() {
-        return of(FoundCluster.ALREADY_MEMBER);
+        return of(InitializeCluster.ALREADY_MEMBER);
     }
 
     public static StatusException noManagerToRecover() {

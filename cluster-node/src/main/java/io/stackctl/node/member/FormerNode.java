@@ -56,7 +56,7 @@ record FormerNode(
     List<String> clear(Duration grace) {
         var left = new ArrayList<String>();
         identity.ifPresent(node -> left.addAll(clearEngine(node, grace)));
-        SecretMemory.drop(config.runDirectory().resolve(Membership.SECRETS)).ifPresent(left::add);
+        SecretsTmpfs.drop(config.runDirectory().resolve(Membership.SECRETS)).ifPresent(left::add);
         return List.copyOf(left);
     }
 

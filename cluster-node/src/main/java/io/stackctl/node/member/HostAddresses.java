@@ -24,10 +24,10 @@ public final class HostAddresses {
     private HostAddresses() {}
 
     /** Thrown if an address is invalid or ambiguous. The message gives the reason and the remedy. */
-    static final class Unclear extends Exception {
+    static final class InvalidAddressException extends Exception {
         private static final long serialVersionUID = 1;
 
-        Unclear(String message) {
+        InvalidAddressException(String message) {
             super(message);
         }
     }
@@ -41,13 +41,13 @@ public final class HostAddresses {
      * @param listen the listen address, which supplies the default port, and the default host if it is a specific
      *     address
      */
-    static PeerAddress advertised(String said, PeerAddress listen) throws Unclear {
+    static PeerAddress advertised(String said, PeerAddress listen) throws InvalidAddressException {
         if (said.isEmpty()) {
             return new PeerAddress(isOne(listen.host()) ? listen.host() : chosen(), listen.port());
         }
         var parsed = PeerAddress.parse(said).filter(address -> !address.host().isEmpty());
         if (parsed.isEmpty()) {
-            throw new Unclear("invalid advertise address " + said + ": expected an IP address or interface, with an optional :PORT");
+            throw new InvalidAddressException("invalid advertise address " + said + ": expected an IP address or interface, with an optional :PORT");
         }
         boolean withPort = said.matches(".*[^:]:\\d+") || said.matches("\\[.*]:\\d+");
         var address = withPort ? parsed.get() : new PeerAddress(parsed.get().host(), listen.port());
@@ -55,7 +55,7 @@ public final class HostAddresses {
             return address.withHost(of(address.host()));
         }
         if (address.host().equals("0.0.0.0") || address.host().equals("::")) {
-            throw new Unclear("advertise address must be a non-zero IP address or network interface (with optional port"
+            throw new InvalidAddressException("advertise address must be a non-zero IP address or network interface (with optional port"
                     + " number)");
         }
         return address;
@@ -65,13 +65,13 @@ public final class HostAddresses {
      * Resolves the listen address from an address or interface with an optional port. Empty means all addresses and
      * Docker's default port.
      */
-    static PeerAddress listening(String said) throws Unclear {
+    static PeerAddress listening(String said) throws InvalidAddressException {
         if (said.isEmpty()) {
             return new PeerAddress("0.0.0.0", PeerAddress.DEFAULT_PORT);
         }
         var parsed = PeerAddress.parse(said)
                 .orElseThrow(() ->
-                        new Unclear("invalid listen address " + said + ": expected an IP address or interface, with an optional :PORT"));
+                        new InvalidAddressException("invalid listen address " + said + ": expected an IP address or interface, with an optional :PORT"));
         if (parsed.host().isEmpty()) {
             return parsed.withHost("0.0.0.0");
         }
@@ -82,13 +82,13 @@ public final class HostAddresses {
      * Validates the data path address: a host address, or an interface whose address may change later. Empty means the
      * advertise address.
      */
-    static String dataPath(String said) throws Unclear {
+    static String dataPath(String said) throws InvalidAddressException {
         if (said.isEmpty()) {
             return "";
         }
         var address = face(said).isEmpty() ? said : of(said);
         if (!isOne(address) || all().stream().noneMatch(own -> own.address.equals(address))) {
-            throw new Unclear("invalid data path address " + said + ": specify an IPv4 address or interface name of this host");
+            throw new InvalidAddressException("invalid data path address " + said + ": specify an IPv4 address or interface name of this host");
         }
         return said;
     }
@@ -97,16 +97,16 @@ public final class HostAddresses {
         return !host.isEmpty() && !host.equals("0.0.0.0") && !host.equals("::") && host.matches("[0-9a-fA-F.:]+");
     }
 
-    private static String of(String face) throws Unclear {
+    private static String of(String face) throws InvalidAddressException {
         var found = face(face);
         if (found.size() > 1) {
-            throw new Unclear("interface " + face + " has more than one address ("
+            throw new InvalidAddressException("interface " + face + " has more than one address ("
                     + String.join(" and ", found.stream().map(Found::address).toList()) + ")");
         }
         return found.getFirst().address;
     }
 
-    private static String chosen() throws Unclear {
+    private static String chosen() throws InvalidAddressException {
         var all = all();
         if (all.isEmpty()) {
             return LOOPBACK;
@@ -125,7 +125,7 @@ public final class HostAddresses {
                                 .map(found -> found.address + " on " + found.face)
                                 .collect(Collectors.joining(" and "))
                         + ")";
-        throw new Unclear("could not choose an IP address to advertise since this system has multiple addresses "
+        throw new InvalidAddressException("could not choose an IP address to advertise since this system has multiple addresses "
                 + where + " - specify one with --advertise-addr");
     }
 

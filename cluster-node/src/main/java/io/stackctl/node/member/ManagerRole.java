@@ -11,7 +11,7 @@ import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.leader.LeaderLimits;
 import io.stackctl.node.control.leader.Peers;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.control.request.SafeModeRequests;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.FatalExit;
@@ -36,7 +36,7 @@ final class ManagerRole implements AutoCloseable {
     private final NodeChannels peers;
     private final RaftStore store;
     private final ControlPlane control;
-    private final LockKeeper locks;
+    private final AutolockKeeper locks;
 
     /**
      * Creates the components without starting them.
@@ -71,7 +71,7 @@ final class ManagerRole implements AutoCloseable {
                 certificate::credentials,
                 config.safeMode() ? Optional.of(new SafeModeRequests()) : Optional.empty(),
                 fault -> fatal.exit("the control loop failed", fault));
-        this.locks = new LockKeeper(keys, files, control, LockKeeper.over(store), certificate::renewNow);
+        this.locks = new AutolockKeeper(keys, files, control, AutolockKeeper.over(store), certificate::renewNow);
     }
 
     /** Returns a node's address according to the cluster state. */
@@ -102,7 +102,7 @@ final class ManagerRole implements AutoCloseable {
     }
 
     /** Initializes a new cluster. Other nodes can join it once this returns. */
-    InitClusterReply found(FoundCluster request, NodeEndpoint endpoint) throws StatusException, InterruptedException {
+    InitClusterReply found(InitializeCluster request, NodeEndpoint endpoint) throws StatusException, InterruptedException {
         control.found(request, LeaderLimits.FIRST_ELECTION);
         // Lock before returning the unlock key, so that the key is required from then on even after a crash.
         locks.follow(control.state());
@@ -112,7 +112,7 @@ final class ManagerRole implements AutoCloseable {
                     .asException();
         }
         awaitOwnNode();
-        return ReturnReplies.founded(identity, control.state());
+        return MembershipReplies.founded(identity, control.state());
     }
 
     /** Waits until this node is ready, so that an immediate deploy can check whether its tasks fit. */
@@ -140,7 +140,7 @@ final class ManagerRole implements AutoCloseable {
                             "the cluster was restored, but its manager is not ready yet; see the daemon's log for the cause")
                     .asException();
         }
-        return ReturnReplies.restored(identity, restored);
+        return MembershipReplies.restored(identity, restored);
     }
 
     /** Continues the cluster with this node as the only manager. */
@@ -149,7 +149,7 @@ final class ManagerRole implements AutoCloseable {
         // Save the state now. The dropped managers may return before this daemon restarts, and it must then know that
         // they were dropped.
         store.keepState();
-        return ReturnReplies.recovered(identity, gone, control.state());
+        return MembershipReplies.recovered(identity, gone, control.state());
     }
 
     /** Call before closing the node's endpoint, which the leadership transfer needs. */

@@ -15,7 +15,7 @@ import io.stackctl.node.agent.link.GrpcManagerLink;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.dns.DnsServer;
 import io.stackctl.node.dns.DnsSettings;
 import io.stackctl.node.docker.ContainerRuntime;
@@ -24,8 +24,8 @@ import io.stackctl.node.docker.SecretFiles;
 import io.stackctl.node.docker.TmpfsMount;
 import io.stackctl.node.ingress.IngressProxy;
 import io.stackctl.node.ingress.IngressSettings;
-import io.stackctl.node.limits.Looks;
-import io.stackctl.node.metrics.NodeMeasures;
+import io.stackctl.node.limits.PollIntervals;
+import io.stackctl.node.metrics.NodeMetricsSnapshot;
 import io.stackctl.node.net.EventLoops;
 import io.stackctl.node.network.ClientPathFile;
 import io.stackctl.node.network.NodeNetwork;
@@ -82,7 +82,7 @@ public final class Membership implements AutoCloseable {
     private final Optional<ManagerRole> manager;
     private final KnownManagers managers;
     private final NodeEndpoint endpoint;
-    private final FirstPackets firstPackets;
+    private final JoinConnectivityCheck firstPackets;
     private final Agent agent;
     private final List<Runnable> ends = new CopyOnWriteArrayList<>();
 
@@ -135,7 +135,7 @@ public final class Membership implements AutoCloseable {
                 certificate::dialer,
                 manager.map(_ -> dial.get()),
                 certificate::told);
-        this.firstPackets = new FirstPackets(identity.node(), managers, tunnels::leadAnywhere);
+        this.firstPackets = new JoinConnectivityCheck(identity.node(), managers, tunnels::leadAnywhere);
         this.agent = new Agent(
                 new Agent.Settings(
                         owner,
@@ -150,11 +150,11 @@ public final class Membership implements AutoCloseable {
                 network::dataPath,
                 new LocalState(DataFiles.assignment(config.dataDirectory())));
         var _ = retries.scheduleWithFixedDelay(
-                tunnels::restore, Looks.TUNNELS.toMillis(), Looks.TUNNELS.toMillis(), TimeUnit.MILLISECONDS);
+                tunnels::restore, PollIntervals.TUNNELS.toMillis(), PollIntervals.TUNNELS.toMillis(), TimeUnit.MILLISECONDS);
         agent.onRemoved(() -> changes.removed(identity.node()));
         var control = manager.map(ManagerRole::control);
         var news =
-                new CertificateNews(manager.isPresent() ? identity.incarnation() : 0, changes::role, agent::certified);
+                new CertificateChangeListener(manager.isPresent() ? identity.incarnation() : 0, changes::role, agent::certified);
         var renewal = new RenewalCall(identity.node(), control, managers);
         this.endpoint = new NodeEndpoint(identity, loops, certificates, certificate, control, renewal, news);
     }
@@ -172,7 +172,7 @@ public final class Membership implements AutoCloseable {
                 .toList();
     }
 
-    FirstPackets firstPackets() {
+    JoinConnectivityCheck firstPackets() {
         return firstPackets;
     }
 
@@ -194,7 +194,7 @@ public final class Membership implements AutoCloseable {
             var files = SecretFiles.at(config.runDirectory().resolve(SECRETS), new TmpfsMount());
             var certificates = certificates(config, keys);
             var found = certificates.read();
-            var next = found.isPresent() ? LogFolder.prepared(config, identity, keys, found.get()) : identity;
+            var next = found.isPresent() ? ManagerLogDirectory.prepared(config, identity, keys, found.get()) : identity;
             return new Membership(config, engines, next, keys, loops, dial, files, certificates, found, changes, fatal);
         } catch (TrustException e) {
             throw new StoreException(String.valueOf(e.getMessage()), e);
@@ -205,7 +205,7 @@ public final class Membership implements AutoCloseable {
     }
 
     public static CertificateFiles certificates(NodeConfig config, DataKeys keys) {
-        return new CertificateFiles(config.dataDirectory().resolve(CERTIFICATES), LockKeeper.seal(keys));
+        return new CertificateFiles(config.dataDirectory().resolve(CERTIFICATES), AutolockKeeper.seal(keys));
     }
 
     /** Serves an operator service on the node's port once the port is open. */
@@ -267,7 +267,7 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Initializes a new cluster. Other nodes can join it once this returns. */
-    public InitClusterReply found(FoundCluster request) throws StatusException, InterruptedException {
+    public InitClusterReply found(InitializeCluster request) throws StatusException, InterruptedException {
         return manager.orElseThrow().found(request, endpoint);
     }
 
@@ -290,8 +290,8 @@ public final class Membership implements AutoCloseable {
         return identity;
     }
 
-    public NodeMeasures measures() {
-        return new NodeMeasures(
+    public NodeMetricsSnapshot measures() {
+        return new NodeMetricsSnapshot(
                 agent.connected(),
                 agent.followedRevision().value(),
                 agent.followTimes(),

@@ -39,16 +39,16 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
     private final Supplier<Optional<Dialer>> dialer;
     private final Function<NodeId, Optional<String>> addresses;
     private final Path file;
-    private final Map<NodeId, Heard> heard = new HashMap<>();
+    private final Map<NodeId, AnnouncedAddress> heard = new HashMap<>();
     private final Map<NodeId, PeerAddress> kept = new TreeMap<>();
-    private final Map<NodeId, Way> ways = new HashMap<>();
+    private final Map<NodeId, ChannelPair> ways = new HashMap<>();
     private boolean closed;
 
     /** {@code stated} is the address that the state had when the node announced its own. */
-    private record Heard(PeerAddress address, Optional<PeerAddress> stated) {}
+    private record AnnouncedAddress(PeerAddress address, Optional<PeerAddress> stated) {}
 
     /** {@code triedAt} is when a failed channel was last told to reconnect. */
-    private record Way(PeerAddress address, ManagedChannel bulk, ManagedChannel urgent, AtomicLong triedAt) {
+    private record ChannelPair(PeerAddress address, ManagedChannel bulk, ManagedChannel urgent, AtomicLong triedAt) {
         /** Resets gRPC's backoff, which grows to two minutes, so that a returning manager is reached immediately. */
         void hurry() {
             long now = System.nanoTime();
@@ -109,7 +109,7 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
         PeerAddress.parse(address)
                 .map(said -> said.host().isEmpty() ? said.withHost(Caller.host(Caller.current())) : said)
                 .filter(said -> !said.host().isEmpty())
-                .ifPresent(said -> heard.put(node, new Heard(said, stated(node))));
+                .ifPresent(said -> heard.put(node, new AnnouncedAddress(said, stated(node))));
     }
 
     private Optional<PeerAddress> stated(NodeId node) {
@@ -128,22 +128,22 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
         var stated = stated(node);
         return Optional.ofNullable(heard.get(node))
                 .filter(last -> last.stated.equals(stated))
-                .map(Heard::address)
+                .map(AnnouncedAddress::address)
                 .or(() -> stated)
                 .or(() -> Optional.ofNullable(kept.get(node)));
     }
 
     @Override
     public Optional<ManagedChannel> to(NodeId node) {
-        return way(node).map(Way::bulk);
+        return way(node).map(ChannelPair::bulk);
     }
 
     @Override
     public Optional<ManagedChannel> urgentlyTo(NodeId node) {
-        return way(node).map(Way::urgent);
+        return way(node).map(ChannelPair::urgent);
     }
 
-    private synchronized Optional<Way> way(NodeId node) {
+    private synchronized Optional<ChannelPair> way(NodeId node) {
         var address = known(node);
         address.ifPresent(known -> keep(node, known));
         var by = dialer.get();
@@ -157,7 +157,7 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
             }
             var bulk = by.get().dial(address.get(), node);
             var urgent = by.get().dial(address.get(), node);
-            way = new Way(address.get(), bulk, urgent, new AtomicLong(System.nanoTime()));
+            way = new ChannelPair(address.get(), bulk, urgent, new AtomicLong(System.nanoTime()));
             ways.put(node, way);
         }
         way.hurry();
@@ -186,7 +186,7 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        ways.values().forEach(Way::close);
+        ways.values().forEach(ChannelPair::close);
         ways.clear();
     }
 }

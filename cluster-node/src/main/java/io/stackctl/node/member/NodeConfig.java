@@ -25,7 +25,7 @@ public record NodeConfig(
         String engine,
         Optional<Path> credentials,
         Optional<MetricsAddress> metrics,
-        Optional<ToolAddress> tools,
+        Optional<DockerApiAddress> tools,
         boolean safeMode) {
 
     /** Creates a configuration without safe mode. */
@@ -36,7 +36,7 @@ public record NodeConfig(
             String engine,
             Optional<Path> credentials,
             Optional<MetricsAddress> metrics,
-            Optional<ToolAddress> tools) {
+            Optional<DockerApiAddress> tools) {
         this(dataDirectory, runDirectory, socket, engine, credentials, metrics, tools, false);
     }
     /** Creates a configuration with only the local sockets. */
@@ -136,11 +136,11 @@ public record NodeConfig(
         if (listen.isEmpty() && names.isPresent()) {
             return new Parsed.Invalid("--docker-name needs --docker-listen; see stackd --help");
         }
-        var wrong = own.stream().filter(name -> !ToolAddress.isName(name)).findFirst();
+        var wrong = own.stream().filter(name -> !DockerApiAddress.isName(name)).findFirst();
         if (wrong.isPresent()) {
             return new Parsed.Invalid("--docker-name takes hostnames or IP addresses of this host, not " + wrong.get());
         }
-        var tools = listen.flatMap(address -> ToolAddress.parse(address, own));
+        var tools = listen.flatMap(address -> DockerApiAddress.parse(address, own));
         if (listen.isPresent() && tools.isEmpty()) {
             return new Parsed.Invalid("--docker-listen takes PORT or ADDRESS:PORT, not " + listen.get());
         }
@@ -162,7 +162,7 @@ public record NodeConfig(
             Optional<String> engine,
             Optional<String> metrics,
             Optional<Path> credentials,
-            Optional<ToolAddress> tools,
+            Optional<DockerApiAddress> tools,
             boolean safeMode) {
         var runDirectory = Path.of(run.orElse(RUN)).toAbsolutePath();
         if (host.isPresent() && !host.get().startsWith(UNIX)) {

@@ -30,12 +30,12 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
                             : next.withDataPath(HostAddresses.dataPath(request.getDataPathAddress())),
                     manager(request),
                     ports(request));
-        } catch (HostAddresses.Unclear unclear) {
+        } catch (HostAddresses.InvalidAddressException unclear) {
             throw ClusterInit.invalid(String.valueOf(unclear.getMessage()));
         }
     }
 
-    private static PeerAddress listen(MoveNodeRequest request, NodeIdentity before) throws HostAddresses.Unclear {
+    private static PeerAddress listen(MoveNodeRequest request, NodeIdentity before) throws HostAddresses.InvalidAddressException {
         if (!request.getListenAddress().isEmpty()) {
             return HostAddresses.listening(request.getListenAddress());
         }
@@ -49,7 +49,7 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
     }
 
     private static PeerAddress address(MoveNodeRequest request, NodeIdentity before, PeerAddress listen)
-            throws HostAddresses.Unclear {
+            throws HostAddresses.InvalidAddressException {
         if (!request.getAdvertiseAddress().isEmpty()) {
             return HostAddresses.advertised(request.getAdvertiseAddress(), listen);
         }

@@ -36,14 +36,14 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     private final MetricsAddress address;
-    private final Measured daemon;
+    private final MetricsSource daemon;
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
     private final Thread opening;
     private Optional<HttpServer> server = Optional.empty();
     private boolean closed;
 
-    private MetricsServer(MetricsAddress address, Measured daemon) {
+    private MetricsServer(MetricsAddress address, MetricsSource daemon) {
         this.address = address;
         this.daemon = daemon;
         ProcessMetrics.builder().register(registry);
@@ -57,7 +57,7 @@ public final class MetricsServer implements AutoCloseable {
         }
     }
 
-    public static MetricsServer start(MetricsAddress address, Measured daemon) {
+    public static MetricsServer start(MetricsAddress address, MetricsSource daemon) {
         var server = new MetricsServer(address, daemon);
         server.opening.start();
         return server;
@@ -106,9 +106,9 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     private MetricSnapshots collect() {
-        var page = new Page();
-        daemon.node().ifPresent(node -> NodePage.add(node, page));
-        daemon.manager().ifPresent(manager -> ManagerPage.add(manager, page));
+        var page = new MetricsBuilder();
+        daemon.node().ifPresent(node -> NodeMetrics.add(node, page));
+        daemon.manager().ifPresent(manager -> ManagerMetrics.add(manager, page));
         return page.snapshots();
     }
 

@@ -37,7 +37,7 @@ public final class EventLoops implements AutoCloseable {
 
     private EventLoops(int threads, boolean epoll) {
         this.epoll = epoll;
-        IoHandlerFactory io = epoll ? LastingEpoll.newFactory() : NioIoHandler.newFactory();
+        IoHandlerFactory io = epoll ? HalfCloseSafeEpoll.newFactory() : NioIoHandler.newFactory();
         this.group = new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("event-loop", true), io);
         // One arena of each kind with 64 KiB chunks, because Netty's defaults allocate megabytes per thread up front.
         this.allocator = new PooledByteBufAllocator(true, 1, 1, 8192, 3, 256, 64, false);

@@ -6,11 +6,11 @@ import io.stackctl.node.agent.DataPlane;
 import io.stackctl.node.agent.task.PortProbe;
 import io.stackctl.node.dns.DnsServer;
 import io.stackctl.node.docker.GatewayRank;
-import io.stackctl.node.docker.JoinedContainer;
+import io.stackctl.node.docker.StandaloneAttachment;
 import io.stackctl.node.docker.TaskInterface;
 import io.stackctl.node.ingress.BindFailure;
 import io.stackctl.node.ingress.IngressProxy;
-import io.stackctl.node.metrics.NodeMeasures;
+import io.stackctl.node.metrics.NodeMetricsSnapshot;
 import io.stackctl.node.rules.ClientPath;
 import io.stackctl.node.rules.Firewall;
 import io.stackctl.node.rules.FirewallFaults;
@@ -70,8 +70,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private final IngressProxy ports;
     private final ScheduledExecutorService retries;
     private final GuestNetworks guests = new GuestNetworks();
-    private final LostMachines lost;
-    private final RealHardware hardware;
+    private final UnreachableHosts lost;
+    private final MacOverrides hardware;
     private final Function<NetworkId, Optional<GatewayRank>> ranks;
     private Optional<NodePicture> latest = Optional.empty();
     /** Whether {@link #latest} was saved by an earlier run of the daemon. */
@@ -102,9 +102,9 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         this.names = names;
         this.ports = ports;
         this.ranks = ranks;
-        this.hardware = new RealHardware(firewall::join);
+        this.hardware = new MacOverrides(firewall::join);
         this.retries = retries;
-        this.lost = new LostMachines(LostMachines::answers, firewall::end, firewall::endIpv6);
+        this.lost = new UnreachableHosts(UnreachableHosts::answers, firewall::end, firewall::endIpv6);
         long pause = FIREWALL_CHECK.toMillis();
         var _ = retries.scheduleWithFixedDelay(this::restore, pause, pause, TimeUnit.MILLISECONDS);
     }
@@ -173,11 +173,11 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private void serve(NodePicture cluster) {
         var before = latest;
         latest = Optional.of(cluster);
-        var picture = OwnNode.of(cluster);
+        var picture = LocalPortFilter.of(cluster);
         clients = clients.next(cluster);
         if (before.isEmpty()) {
             // The kernel still has the previous daemon's rules, so DNS is all that clients are waiting for.
-            names.use(new PictureNames(cluster, clients));
+            names.use(new NodeDnsDirectory(cluster, clients));
         }
         boolean named = listen(picture);
         // Nothing routes to other nodes before the first state is applied, so nothing has to wait for the tunnels.
@@ -190,12 +190,12 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         var failed = ports.use(served.frontends());
         boolean filtered = filter(cluster, served);
         boolean joined = joining.join();
-        names.use(new PictureNames(cluster, clients));
+        names.use(new NodeDnsDirectory(cluster, clients));
         before.ifPresent(known -> {
-            firewall.end(GoneAddresses.between(known, cluster));
-            firewall.endIpv6(GoneAddresses.ipv6Between(known, cluster));
+            firewall.end(RemovedAddresses.between(known, cluster));
+            firewall.endIpv6(RemovedAddresses.ipv6Between(known, cluster));
             // The task that reuses the address starts once this state is confirmed.
-            firewall.awaitEnd(address -> GoneAddresses.isGivenAnew(known, cluster, address));
+            firewall.awaitEnd(address -> RemovedAddresses.isGivenAnew(known, cluster, address));
         });
         lost.look(cluster);
         tell(failed);
@@ -233,7 +233,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
             var forwarding = firewall.forwarding();
             boolean direct = leadsClients();
             var published = served.rules(ports.listening(), direct, forwarding);
-            var rules = new PictureRules(cluster, clients.hosts());
+            var rules = new FirewallRuleBuilder(cluster, clients.hosts());
             firewall.follow(rules.with(guests.now(), resolver(), published, forwarding));
             boolean passes = direct && forwarding == Forwarding.ALL && !filtersIpv6Alone;
             var ipv6 = passes ? served.ipv6(ports.listening(), new Ipv6Addresses(cluster)) : List.<Ipv6Port>of();
@@ -269,7 +269,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private synchronized void filterAgain() {
         guests.lookAgain();
         latest.ifPresent(lost::look);
-        var _ = latest.isEmpty() || filter(latest.get(), new ServedPorts(OwnNode.of(latest.get()), ranks));
+        var _ = latest.isEmpty() || filter(latest.get(), new ServedPorts(LocalPortFilter.of(latest.get()), ranks));
     }
 
     /** When the firewall redirects port 53 to the resolver, a service can publish port 53 itself. */
@@ -278,8 +278,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     /** Returns traffic counters of the DNS server and the proxy. */
-    public NodeMeasures.Traffic traffic() {
-        return new NodeMeasures.Traffic(
+    public NodeMetricsSnapshot.Traffic traffic() {
+        return new NodeMetricsSnapshot.Traffic(
                 names.answered(),
                 names.passedOn(),
                 ports.listening().size(),
@@ -304,7 +304,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     @Override
-    public void joined(List<JoinedContainer> containers, List<TaskInterface> tasks) {
+    public void joined(List<StandaloneAttachment> containers, List<TaskInterface> tasks) {
         hardware.seen(containers, tasks);
     }
 

@@ -35,7 +35,7 @@ final class ServedPorts {
     private final NodePicture picture;
     private final Function<NetworkId, Optional<GatewayRank>> ranks;
 
-    /** {@code picture} must have been reduced by {@link OwnNode}. */
+    /** {@code picture} must have been reduced by {@link LocalPortFilter}. */
     ServedPorts(NodePicture picture) {
         this(picture, _ -> Optional.empty());
     }

@@ -28,7 +28,7 @@ public final class Firewall {
 
     private final String name;
     private final boolean wanted;
-    private final MovedConnections connections = new MovedConnections();
+    private final ConntrackSync connections = new ConntrackSync();
 
     private Optional<Parts> parts = Optional.empty();
     private Optional<NodeRules> before = Optional.empty();
@@ -42,7 +42,7 @@ public final class Firewall {
             ServiceBridges bridges,
             AcceptRules accept,
             EngineTable engine,
-            JoinedFrames frames,
+            MacRewriteTable frames,
             TableNames names,
             Ipv6Firewall ipv6) {}
 
@@ -89,7 +89,7 @@ public final class Firewall {
                 new ServiceBridges(ip.get()),
                 AcceptRules.find(),
                 new EngineTable(nft.get()),
-                new JoinedFrames(nft.get(), name),
+                new MacRewriteTable(nft.get(), name),
                 new TableNames(nft.get()),
                 new Ipv6Firewall(nft.get(), ip.get(), name, start)));
     }
@@ -111,7 +111,7 @@ public final class Firewall {
     }
 
     private static Forwarding accept(Parts own, Optional<Forwarding> known) {
-        var now = new ForwardingLook(() -> forwarding(own), ForwardingLook.PAUSE).look(known);
+        var now = new ForwardingDetector(() -> forwarding(own), ForwardingDetector.PAUSE).look(known);
         if (now == Forwarding.NONE && !known.equals(Optional.of(now))) {
             LOG.info(
                     "the engine's firewall blocks kernel routing to its containers; the daemon now proxies published ports");

@@ -19,7 +19,7 @@ final class Ipv6Firewall {
     }
 
     /** Applies the rules. When this returns, new connections use them. */
-    synchronized void follow(Ipv6Rules rules, MovedConnections connections) throws IOException {
+    synchronized void follow(Ipv6Rules rules, ConntrackSync connections) throws IOException {
         if (before.bridges().isEmpty() && !rules.bridges().isEmpty()) {
             passes = accept.holdForwarded();
         }

@@ -14,7 +14,7 @@ final class Ipv6Table {
     private final HostProgram nft;
     private final String table;
     private final IntUnaryOperator start;
-    private final TableLook look;
+    private final TableCheck look;
     private boolean patient = true;
     private boolean mayBeThere = true;
     private boolean stale;
@@ -29,7 +29,7 @@ final class Ipv6Table {
         this.nft = nft;
         this.table = table;
         this.start = start;
-        this.look = new TableLook(nft, Ipv6Text.FAMILY, table);
+        this.look = new TableCheck(nft, Ipv6Text.FAMILY, table);
     }
 
     /** Applies the rules. When this returns, new connections use them. */

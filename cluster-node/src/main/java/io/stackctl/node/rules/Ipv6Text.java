@@ -79,7 +79,7 @@ final class Ipv6Text {
 
     private final String first;
     private final TreeMap<String, Table<String, String>> elements = new TreeMap<>();
-    private Table<String, Spread> spreads = Table.empty();
+    private Table<String, RoundRobinRule> spreads = Table.empty();
 
     private Ipv6Text(boolean patient) {
         this.first = patient ? "ct timeout set \"patient\"" : "";
@@ -119,7 +119,7 @@ final class Ipv6Text {
             put("addresses", service.toString(), "");
             var spread = tasks.isEmpty()
                     ? bridge.starting().get(service).map(starting -> starting.spread(FAMILY, first))
-                    : Optional.of(new Spread(first, tasks));
+                    : Optional.of(new RoundRobinRule(first, tasks));
             if (spread.isPresent()) {
                 put("services", quoted(bridge.name()) + " . " + service, "goto " + chain(service));
                 spreads = spreads.with(chain(service), spread.get());
@@ -132,7 +132,7 @@ final class Ipv6Text {
         var mark = port.elsewhere() ? MASKED : OURS;
         put("ports", port.protocol() + " . " + port.number(), "goto " + chain);
         spreads = spreads.with(
-                chain, new Spread(first + " ct mark set " + mark + " meta l4proto " + port.protocol(), port.tasks()));
+                chain, new RoundRobinRule(first + " ct mark set " + mark + " meta l4proto " + port.protocol(), port.tasks()));
     }
 
     private void put(String set, String element, String value) {

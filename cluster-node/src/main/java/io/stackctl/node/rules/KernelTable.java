@@ -27,7 +27,7 @@ final class KernelTable {
     private final String table;
     private final String transit;
     private final IntUnaryOperator start;
-    private final TableLook look;
+    private final TableCheck look;
     private boolean patient = true;
     private Optional<NodeRules> wanted = Optional.empty();
     private Optional<TableContent> held = Optional.empty();
@@ -42,7 +42,7 @@ final class KernelTable {
         this.table = table;
         this.transit = transit;
         this.start = start;
-        this.look = new TableLook(nft, "ip", table);
+        this.look = new TableCheck(nft, "ip", table);
     }
 
     /** Fails if the kernel or nft lacks a feature that the table needs. Changes nothing. */
@@ -53,7 +53,7 @@ final class KernelTable {
         }
         var target = List.of(new Target(new Ipv4Address(1), 1));
         var rules = new NodeRules(
-                Optional.of(new NodeWays(1, new Ipv4Address(1), nodes)),
+                Optional.of(new OverlayPaths(1, new Ipv4Address(1), nodes)),
                 Immutable.sorted(List.<GuestNetwork>of()),
                 List.of(),
                 1,

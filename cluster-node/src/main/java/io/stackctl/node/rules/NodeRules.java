@@ -18,7 +18,7 @@ import java.util.SortedSet;
  * @param marked whether the engine allows only packets with our mark
  */
 public record NodeRules(
-        Optional<NodeWays> ways,
+        Optional<OverlayPaths> ways,
         SortedSet<GuestNetwork> guests,
         List<BridgeRules> bridges,
         int resolver,
@@ -34,7 +34,7 @@ public record NodeRules(
 
     /** Creates rules for an engine whose firewall has our accept rule. */
     public NodeRules(
-            Optional<NodeWays> ways,
+            Optional<OverlayPaths> ways,
             SortedSet<GuestNetwork> guests,
             List<BridgeRules> bridges,
             int resolver,

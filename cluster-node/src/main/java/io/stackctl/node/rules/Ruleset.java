@@ -26,7 +26,7 @@ record Ruleset(
         String family,
         String table,
         String frame,
-        Table<String, Spread> spreads,
+        Table<String, RoundRobinRule> spreads,
         SortedMap<String, Table<String, String>> elements) {
     private static final Pattern CHAIN = Pattern.compile("(?m)^\\s*chain (\\S+) \\{");
     private static final Pattern SET = Pattern.compile("(?m)^\\s*(set|map) (\\S+) \\{");
@@ -35,7 +35,7 @@ record Ruleset(
     Ruleset(
             String table,
             String frame,
-            Table<String, Spread> spreads,
+            Table<String, RoundRobinRule> spreads,
             SortedMap<String, Table<String, String>> elements) {
         this("ip", table, frame, spreads, elements);
     }
@@ -44,7 +44,7 @@ record Ruleset(
         elements = Immutable.sorted((Map<String, Table<String, String>>) elements);
     }
 
-    /** Returns a script that atomically replaces the table. For {@code start}, see {@link Spread#text}. */
+    /** Returns a script that atomically replaces the table. For {@code start}, see {@link RoundRobinRule#text}. */
     String whole(IntUnaryOperator start) {
         return removal(family, table) + declared() + content(start);
     }
@@ -135,11 +135,11 @@ record Ruleset(
         return elements.getOrDefault(set, Table.empty());
     }
 
-    private String made(String name, Spread spread, IntUnaryOperator start) {
+    private String made(String name, RoundRobinRule spread, IntUnaryOperator start) {
         return "add chain %s %s\n".formatted(name(), name) + rule(name, spread, start);
     }
 
-    private String rule(String name, Spread spread, IntUnaryOperator start) {
+    private String rule(String name, RoundRobinRule spread, IntUnaryOperator start) {
         return "add rule %s %s %s\n".formatted(name(), name, spread.text(start));
     }
 

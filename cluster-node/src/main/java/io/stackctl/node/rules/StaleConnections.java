@@ -1,7 +1,7 @@
 package io.stackctl.node.rules;
 
 import io.stackctl.cluster.Table;
-import io.stackctl.node.conntrack.Connections;
+import io.stackctl.node.conntrack.ConnectionSelector;
 import io.stackctl.node.tunnel.Inet;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
@@ -24,11 +24,11 @@ import java.util.function.ToIntFunction;
 final class StaleConnections {
     private static final int DNS_PORT = 53;
 
-    private final List<Connections> found = new ArrayList<>();
+    private final List<ConnectionSelector> found = new ArrayList<>();
 
     private StaleConnections() {}
 
-    static List<Connections> between(NodeRules before, NodeRules after) {
+    static List<ConnectionSelector> between(NodeRules before, NodeRules after) {
         var stale = new StaleConnections();
         for (var bridge : after.bridges()) {
             before.bridges().stream()
@@ -50,7 +50,7 @@ final class StaleConnections {
      *
      * @param own the host's addresses; requested only if a port has moved from the proxy to the table
      */
-    static List<Connections> leftWithProxy(NodeRules before, NodeRules after, Supplier<List<Ipv4Address>> own) {
+    static List<ConnectionSelector> leftWithProxy(NodeRules before, NodeRules after, Supplier<List<Ipv4Address>> own) {
         var ledBefore = ports(before, PortRules::number, PortRules::asked);
         return after.ports().stream()
                 .filter(port -> port.protocol().equals("udp") && !port.asked().isEmpty())
@@ -64,7 +64,7 @@ final class StaleConnections {
      * Returns DNS flows that began before the table redirected them to the resolver. A client retries from the same
      * port and would be refused again.
      */
-    static List<Connections> askedBefore(NodeRules rules) {
+    static List<ConnectionSelector> askedBefore(NodeRules rules) {
         return rules.resolver() == 0
                 ? List.of()
                 : rules.bridges().stream()
@@ -73,12 +73,12 @@ final class StaleConnections {
     }
 
     /** Returns the flows that were not translated and so end at the address itself. */
-    private static Connections unled(Ipv4Address address, int port) {
+    private static ConnectionSelector unled(Ipv4Address address, int port) {
         return datagramsOf(address).sentTo(Inet.of(address)).sentToPort(port);
     }
 
-    private static Connections datagramsOf(Ipv4Address answering) {
-        return Connections.datagramsAnsweredBy(Inet.of(answering));
+    private static ConnectionSelector datagramsOf(Ipv4Address answering) {
+        return ConnectionSelector.datagramsAnsweredBy(Inet.of(answering));
     }
 
     private void addServices(
@@ -105,8 +105,8 @@ final class StaleConnections {
     }
 
     /** {@link #between(NodeRules, NodeRules)} for IPv6. */
-    static List<Connections> between(Ipv6Rules before, Ipv6Rules after) {
-        var stale = new ArrayList<Connections>();
+    static List<ConnectionSelector> between(Ipv6Rules before, Ipv6Rules after) {
+        var stale = new ArrayList<ConnectionSelector>();
         for (var bridge : before.bridges()) {
             after.bridges().stream()
                     .filter(now -> now.name().equals(bridge.name()))
@@ -122,8 +122,8 @@ final class StaleConnections {
         return stale;
     }
 
-    private static Connections datagramsOf(Ipv6Address answering) {
-        return Connections.datagramsAnsweredBy(Inet.of(answering));
+    private static ConnectionSelector datagramsOf(Ipv6Address answering) {
+        return ConnectionSelector.datagramsAnsweredBy(Inet.of(answering));
     }
 
     private static Map<Integer, List<Ipv6Address>> ports(Ipv6Rules rules) {

@@ -17,8 +17,8 @@ public record StartingTasks<A>(List<A> clients, List<A> tasks) {
     }
 
     /** {@code family}: {@code ip} or {@code ip6}. {@code first}: statements that precede the translation. */
-    Spread spread(String family, String first) {
+    RoundRobinRule spread(String family, String first) {
         var sources = clients.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return new Spread(family + " saddr { " + sources + " } " + first, tasks);
+        return new RoundRobinRule(family + " saddr { " + sources + " } " + first, tasks);
     }
 }

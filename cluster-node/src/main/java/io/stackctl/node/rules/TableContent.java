@@ -65,7 +65,7 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
     private final class Change {
         private final String first = patient ? TableText.BE_PATIENT : "";
         private final SortedMap<String, Table<String, String>> elements;
-        private Table<String, Spread> spreads;
+        private Table<String, RoundRobinRule> spreads;
 
         Change(Ruleset before) {
             this.spreads = before.spreads();
@@ -121,7 +121,7 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
             put("addresses", address.toString(), "");
             var spread = tasks.get().isEmpty()
                     ? bridge.starting().get(address).map(starting -> starting.spread("ip", first))
-                    : Optional.of(new Spread(first, tasks.get()));
+                    : Optional.of(new RoundRobinRule(first, tasks.get()));
             if (spread.isEmpty()) {
                 remove("services", quoted(bridge.name()) + " . " + address);
                 spreads = spreads.without(service(address));
@@ -159,16 +159,16 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
             }
         }
 
-        private SortedMap<String, Spread> spreads(List<PortRules> ports) {
+        private SortedMap<String, RoundRobinRule> spreads(List<PortRules> ports) {
             var marked = first + " ct mark set " + ConnectionMark.text(ConnectionMark.OURS);
-            var named = new TreeMap<String, Spread>();
+            var named = new TreeMap<String, RoundRobinRule>();
             for (var port : ports) {
                 var protocol = " meta l4proto " + port.protocol();
                 if (!port.asked().isEmpty()) {
-                    named.put(asked(port), new Spread(marked + protocol, port.asked()));
+                    named.put(asked(port), new RoundRobinRule(marked + protocol, port.asked()));
                 }
                 if (!port.passed().isEmpty()) {
-                    named.put(passed(port), new Spread(first + protocol, port.passed()));
+                    named.put(passed(port), new RoundRobinRule(first + protocol, port.passed()));
                 }
             }
             return named;
@@ -206,7 +206,7 @@ record TableContent(NodeRules rules, boolean patient, Ruleset ruleset) {
 
         void few(NodeRules after) {
             if (!rules.ways().equals(after.ways())) {
-                var nodes = after.ways().map(NodeWays::nodes).orElse(Immutable.emptyMap());
+                var nodes = after.ways().map(OverlayPaths::nodes).orElse(Immutable.emptyMap());
                 replace("nodes", nodes.values());
                 replace("transits", nodes.keySet());
             }

@@ -106,7 +106,7 @@ final class TableText {
      * Renders the chains that guard traffic between nodes and route responses back to the node that the client
      * contacted.
      */
-    private String between(NodeWays ways) {
+    private String between(OverlayPaths ways) {
         var others = ways.nodes().keySet().stream()
                 .filter(node -> !node.equals(ways.own()))
                 .toList();

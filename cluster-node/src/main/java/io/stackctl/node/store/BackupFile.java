@@ -39,7 +39,7 @@ public final class BackupFile {
             throws IOException {
         var salt = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(salt);
-        var sealing = new Sealing(passphrase.key(salt, rounds));
+        var sealing = new DataCipher(passphrase.key(salt, rounds));
         var header = new BackupHeader(state.settings().format(), label, rounds, Bytes.of(salt), Bytes.of(sealing.id()))
                 .bytes();
         var output = new DataOutputStream(new BufferedOutputStream(stream));
@@ -58,7 +58,7 @@ public final class BackupFile {
         try (var input = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             var bytes = BackupHeader.read(input);
             var header = BackupHeader.parse(bytes);
-            var sealing = new Sealing(passphrase.key(header.salt().toArray(), header.rounds()));
+            var sealing = new DataCipher(passphrase.key(header.salt().toArray(), header.rounds()));
             if (!Bytes.of(sealing.id()).equals(header.keyId())) {
                 throw new StoreException("cannot decrypt the backup of cluster " + header.label().cluster() + " taken at " + header.label().takenAt() + ": the passphrase is wrong, or the file's header was modified");
             }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckedLogStorage implements LogStorage {
     private final LogStorage storage;
     private final LogEncryption encryption;
-    private final Trouble trouble;
+    private final FatalErrors trouble;
     private final DiskSpace space;
     private final Runnable beforeWrite;
     private final VoterHistory voters;
@@ -28,7 +28,7 @@ final class CheckedLogStorage implements LogStorage {
     CheckedLogStorage(
             LogStorage storage,
             LogEncryption encryption,
-            Trouble trouble,
+            FatalErrors trouble,
             DiskSpace space,
             Runnable beforeWrite,
             VoterHistory voters) {

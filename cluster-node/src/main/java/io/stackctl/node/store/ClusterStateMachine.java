@@ -56,7 +56,7 @@ final class ClusterStateMachine implements StateMachine {
     }
 
     private final Store.Listener listener;
-    private final Trouble trouble;
+    private final FatalErrors trouble;
     private final DiskSpace space;
     private final SnapshotFile snapshots;
     private final SnapshotRule rule;
@@ -68,7 +68,7 @@ final class ClusterStateMachine implements StateMachine {
 
     ClusterStateMachine(
             Store.Listener listener,
-            Trouble trouble,
+            FatalErrors trouble,
             DiskSpace space,
             SnapshotFile snapshots,
             SnapshotRule rule,
@@ -125,11 +125,11 @@ final class ClusterStateMachine implements StateMachine {
      * Reuses the result that the leader already computed, unless the state has changed since, as after a leader change.
      */
     @SuppressWarnings("ReferenceEquality") // The result is valid only for the very same state instance.
-    private Proposed applyOwn(Rehearsal.Passed rehearsal, ByteBuffer data) throws DecodeException {
+    private ProposalOutcome applyOwn(TransactionDryRun.Passed rehearsal, ByteBuffer data) throws DecodeException {
         return rehearsal.before() == state ? move(rehearsal.after(), rehearsal.transaction()) : applyBytes(data);
     }
 
-    private Proposed applyBytes(ByteBuffer data) throws DecodeException {
+    private ProposalOutcome applyBytes(ByteBuffer data) throws DecodeException {
         var bytes = new byte[data.remaining()];
         data.duplicate().get(bytes);
         var transaction = LogFormat.decode(bytes);
@@ -139,22 +139,22 @@ final class ClusterStateMachine implements StateMachine {
         };
     }
 
-    private Proposed move(ClusterState after, Transaction transaction) {
+    private ProposalOutcome move(ClusterState after, Transaction transaction) {
         var before = state;
         state = after;
         listener.applied(before, after, transaction);
-        return new Proposed.Applied(after.revision());
+        return new ProposalOutcome.Applied(after.revision());
     }
 
     /**
      * A late entry from a deposed leader is based on an older revision. An entry based on a newer revision means that
      * entries are missing.
      */
-    private static Proposed stale(Revision expected, Revision actual) throws DecodeException {
+    private static ProposalOutcome stale(Revision expected, Revision actual) throws DecodeException {
         if (expected.compareTo(actual) > 0) {
             throw new DecodeException("it is based on revision " + expected + ", but the state is at revision " + actual + "; earlier entries are missing");
         }
-        return new Proposed.Stale(expected, actual);
+        return new ProposalOutcome.Stale(expected, actual);
     }
 
     /**

@@ -20,7 +20,7 @@ import java.util.Optional;
  * The keys for a manager's data at rest: one that encrypts, and older keys for as long as they are needed to decrypt.
  * With an unlock key, the keys are themselves encrypted on disk, and a starting manager has none until it is unlocked.
  */
-public final class DataKeys implements Sealings {
+public final class DataKeys implements DataCiphers {
     private final KeyFile file;
     private KeyFile.Content content;
     private volatile List<Key> keys = List.of();
@@ -31,9 +31,9 @@ public final class DataKeys implements Sealings {
     private long lastSealed;
 
     /** A key and its cipher. */
-    private record Key(Bytes key, Sealing sealing) {
+    private record Key(Bytes key, DataCipher sealing) {
         static Key of(Bytes key) {
-            return new Key(key, new Sealing(key.toArray()));
+            return new Key(key, new DataCipher(key.toArray()));
         }
 
         boolean is(byte[] id) {
@@ -106,7 +106,7 @@ public final class DataKeys implements Sealings {
 
     /** Returns the cipher for new data. */
     @Override
-    public Sealing current() {
+    public DataCipher current() {
         return keys.getFirst().sealing;
     }
 
@@ -116,7 +116,7 @@ public final class DataKeys implements Sealings {
      * leadership.
      */
     @Override
-    public Optional<Sealing> byId(byte[] id) {
+    public Optional<DataCipher> byId(byte[] id) {
         return keys.stream().filter(key -> key.is(id)).map(Key::sealing).findFirst();
     }
 
@@ -194,23 +194,23 @@ public final class DataKeys implements Sealings {
     public synchronized byte[] seal(byte[] context, byte[] plain) {
         var by = current();
         var sealed = by.seal(context, plain);
-        var whole = Arrays.copyOf(by.id(), Sealing.ID_BYTES + sealed.length);
-        System.arraycopy(sealed, 0, whole, Sealing.ID_BYTES, sealed.length);
+        var whole = Arrays.copyOf(by.id(), DataCipher.ID_BYTES + sealed.length);
+        System.arraycopy(sealed, 0, whole, DataCipher.ID_BYTES, sealed.length);
         return whole;
     }
 
     /** Decrypts the output of {@link #seal(byte[], byte[])}. Returns empty if it was modified or its key is unknown. */
     public synchronized Optional<byte[]> open(byte[] context, byte[] whole) {
-        if (whole.length < Sealing.ID_BYTES) {
+        if (whole.length < DataCipher.ID_BYTES) {
             return Optional.empty();
         }
-        return byId(Arrays.copyOf(whole, Sealing.ID_BYTES))
+        return byId(Arrays.copyOf(whole, DataCipher.ID_BYTES))
                 .flatMap(by -> by.open(
-                        context, java.nio.ByteBuffer.wrap(whole, Sealing.ID_BYTES, whole.length - Sealing.ID_BYTES)));
+                        context, java.nio.ByteBuffer.wrap(whole, DataCipher.ID_BYTES, whole.length - DataCipher.ID_BYTES)));
     }
 
     /** Whether the data was encrypted with the current key. */
     public synchronized boolean isCurrent(byte[] whole) {
-        return whole.length >= Sealing.ID_BYTES && keys.getFirst().is(Arrays.copyOf(whole, Sealing.ID_BYTES));
+        return whole.length >= DataCipher.ID_BYTES && keys.getFirst().is(Arrays.copyOf(whole, DataCipher.ID_BYTES));
     }
 }

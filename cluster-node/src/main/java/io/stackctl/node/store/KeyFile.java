@@ -60,7 +60,7 @@ final class KeyFile {
 
             /** Decrypts the keys. Returns empty if the unlock key is wrong. */
             Optional<List<Bytes>> open(UnlockKey unlockKey) {
-                var by = new Sealing(unlockKey.key().toArray());
+                var by = new DataCipher(unlockKey.key().toArray());
                 var opened = new ArrayList<Bytes>();
                 for (var key : keys) {
                     var plain = by.open(context(key.id), ByteBuffer.wrap(key.sealed.toArray()));
@@ -136,7 +136,7 @@ final class KeyFile {
 
     private Bytes key(String digits) throws StoreException {
         var key = bytes(digits.strip());
-        if (key.size() != Sealing.KEY_BYTES) {
+        if (key.size() != DataCipher.KEY_BYTES) {
             throw damaged();
         }
         return key;
@@ -159,7 +159,7 @@ final class KeyFile {
     void write(List<Bytes> keys, Optional<UnlockKey> lock) throws IOException {
         var text = new StringBuilder(FORMAT + NEWEST + "\n");
         text.append(lock.isPresent() ? LOCKED : OPEN).append('\n');
-        var by = lock.map(key -> new Sealing(key.key().toArray()));
+        var by = lock.map(key -> new DataCipher(key.key().toArray()));
         for (var key : keys) {
             var id = id(key);
             var written = by.map(seal -> seal.seal(context(id), key.toArray())).orElseGet(key::toArray);
@@ -173,7 +173,7 @@ final class KeyFile {
     }
 
     private static String id(Bytes key) {
-        return HexFormat.of().formatHex(new Sealing(key.toArray()).id());
+        return HexFormat.of().formatHex(new DataCipher(key.toArray()).id());
     }
 
     @Override

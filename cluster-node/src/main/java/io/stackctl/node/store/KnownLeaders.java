@@ -1,7 +1,7 @@
 package io.stackctl.node.store;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.stackctl.node.store.transport.Leaders;
+import io.stackctl.node.store.transport.LeaderFilter;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,15 +13,15 @@ import org.slf4j.LoggerFactory;
  * elected alongside a sole voter. The logs have diverged and Raft cannot merge them, so this manager discards its own.
  */
 /** Decides which leaders a manager accepts. */
-final class KnownLeaders implements Leaders {
+final class KnownLeaders implements LeaderFilter {
     private static final Logger LOG = LoggerFactory.getLogger(KnownLeaders.class);
 
-    private final DataFolder folder;
+    private final RaftDirectory folder;
     private final Voters voters;
     private final ClusterStateMachine machine;
-    private final Trouble trouble;
+    private final FatalErrors trouble;
 
-    KnownLeaders(DataFolder folder, Voters voters, ClusterStateMachine machine, Trouble trouble) {
+    KnownLeaders(RaftDirectory folder, Voters voters, ClusterStateMachine machine, FatalErrors trouble) {
         this.folder = folder;
         this.voters = voters;
         this.machine = machine;

@@ -13,7 +13,7 @@ import org.rocksdb.RocksDBException;
 final class LogDiagnosis {
     private LogDiagnosis() {}
 
-    static StoreException of(DataFolder folder, DiskSpace space) {
+    static StoreException of(RaftDirectory folder, DiskSpace space) {
         try (var options = RocksSettings.database();
                 var columns = RocksSettings.columns()) {
             open(options, folder.logFolder(), RocksSettings.families(columns));

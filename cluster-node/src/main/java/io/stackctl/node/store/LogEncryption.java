@@ -24,15 +24,15 @@ import java.util.Arrays;
  */
 final class LogEncryption implements LogEntryCodecFactory {
     private static final byte ENVELOPE = 1;
-    private static final int HEADER = 1 + Sealing.ID_BYTES + 2 * Long.BYTES;
+    private static final int HEADER = 1 + DataCipher.ID_BYTES + 2 * Long.BYTES;
     private static final long NOT_OPENING = -1;
 
-    private final Sealings keys;
-    private final Trouble trouble;
+    private final DataCiphers keys;
+    private final FatalErrors trouble;
     /** The index of the last entry with an unknown key that was read while the storage was opening. */
     private volatile long lastWithoutKey = NOT_OPENING;
 
-    LogEncryption(Sealings keys, Trouble trouble) {
+    LogEncryption(DataCiphers keys, FatalErrors trouble) {
         this.keys = keys;
         this.trouble = trouble;
     }
@@ -63,7 +63,7 @@ final class LogEncryption implements LogEntryCodecFactory {
                 keys.seal(entry.getId().getIndex(), sealing -> encode(sealing, entry.getId(), plain.encode(entry)));
     }
 
-    private static byte[] encode(Sealing sealing, LogId id, byte[] entry) {
+    private static byte[] encode(DataCipher sealing, LogId id, byte[] entry) {
         var header = ByteBuffer.allocate(HEADER)
                 .put(ENVELOPE)
                 .put(sealing.id())
@@ -102,7 +102,7 @@ final class LogEncryption implements LogEntryCodecFactory {
         if (envelope > ENVELOPE) {
             throw new StoreException("the Raft log was written by a newer version of stackctl (envelope " + envelope + "): upgrade this node");
         }
-        var key = new byte[Sealing.ID_BYTES];
+        var key = new byte[DataCipher.ID_BYTES];
         buffer.get(key);
         long index = buffer.getLong();
         long term = buffer.getLong();

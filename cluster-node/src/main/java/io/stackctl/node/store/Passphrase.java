@@ -23,7 +23,7 @@ public record Passphrase(String text) {
      * file.
      */
     byte[] key(byte[] salt, int rounds) {
-        var spec = new PBEKeySpec(text.toCharArray(), salt, rounds, Sealing.KEY_BYTES * Byte.SIZE);
+        var spec = new PBEKeySpec(text.toCharArray(), salt, rounds, DataCipher.KEY_BYTES * Byte.SIZE);
         try {
             return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                     .generateSecret(spec)

@@ -19,15 +19,15 @@ import org.slf4j.LoggerFactory;
 final class Proposal implements Closure {
     private static final Logger LOG = LoggerFactory.getLogger(Proposal.class);
 
-    private final CompletableFuture<Proposed> outcome = new CompletableFuture<>();
-    private final Rehearsal.Passed rehearsal;
+    private final CompletableFuture<ProposalOutcome> outcome = new CompletableFuture<>();
+    private final TransactionDryRun.Passed rehearsal;
 
-    Proposal(Rehearsal.Passed rehearsal) {
+    Proposal(TransactionDryRun.Passed rehearsal) {
         this.rehearsal = rehearsal;
     }
 
     /** Returns the result computed before proposing, which can be reused while the state is unchanged. */
-    Rehearsal.Passed rehearsal() {
+    TransactionDryRun.Passed rehearsal() {
         return rehearsal;
     }
 
@@ -38,14 +38,14 @@ final class Proposal implements Closure {
      *
      * @param patience the interval after which to check leadership and warn that the log is stalled
      */
-    Proposed await(Duration patience, BooleanSupplier leads) throws InterruptedException {
+    ProposalOutcome await(Duration patience, BooleanSupplier leads) throws InterruptedException {
         boolean told = false;
         while (true) {
             try {
                 return outcome.get(patience.toNanos(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException late) {
                 if (!leads.getAsBoolean()) {
-                    return new Proposed.Unknown("no response within " + patience.toSeconds() + " s");
+                    return new ProposalOutcome.Unknown("no response within " + patience.toSeconds() + " s");
                 }
                 if (!told) {
                     told = true;
@@ -59,14 +59,14 @@ final class Proposal implements Closure {
         }
     }
 
-    void applied(Proposed what) {
+    void applied(ProposalOutcome what) {
         outcome.complete(what);
     }
 
     @Override
     public void run(Status status) {
         if (!status.isOk()) {
-            outcome.complete(new Proposed.Unknown(status.getRaftError() + ": " + status.getErrorMsg()));
+            outcome.complete(new ProposalOutcome.Unknown(status.getRaftError() + ": " + status.getErrorMsg()));
         }
     }
 }

@@ -83,13 +83,13 @@ public final class RaftStore implements Store {
 
     /** The resources that exist between start and close. */
     private record Running(
-            DataFolder folder,
+            RaftDirectory folder,
             Node node,
             ClusterStateMachine machine,
-            SnapshotSeal seal,
+            SnapshotHeader seal,
             StorageFactory storage,
             PeerChannels channels,
-            Trouble trouble) {
+            FatalErrors trouble) {
         /** Until this is true, Raft is still reading its log, does not know its own state and accepts no calls. */
         boolean begun() {
             return node.getNodeState() != State.STATE_UNINITIALIZED;
@@ -131,7 +131,7 @@ public final class RaftStore implements Store {
     @Override
     public void start(Listener listener) throws StoreException {
         var found = keys.isPresent() ? keys.get() : DataKeys.in(settings.folder);
-        var folder = DataFolder.open(settings.folder, settings.self, found);
+        var folder = RaftDirectory.open(settings.folder, settings.self, found);
         try {
             folder.checkComplete();
             start(folder, listener);
@@ -141,18 +141,18 @@ public final class RaftStore implements Store {
         }
     }
 
-    private void start(DataFolder folder, Listener listener) throws StoreException {
+    private void start(RaftDirectory folder, Listener listener) throws StoreException {
         RocksSettings.register();
         ProfilerSignal.keep();
-        var trouble = new Trouble(fatal);
+        var trouble = new FatalErrors(fatal);
         var space = new DiskSpace(settings.folder);
         var storage = new StorageFactory(folder.keys(), trouble, space, settings.beforeWrite);
-        var seal = new SnapshotSeal(folder.keys(), SnapshotFile.NAME);
+        var seal = new SnapshotHeader(folder.keys(), SnapshotFile.NAME);
         var peer = settings.self.id();
         // jraft requires a registered address for this peer, although calls arrive through the daemon's server.
         NodeManager.getInstance().addAddress(peer.getEndpoint());
         var node = RaftServiceFactory.createRaftNode(GROUP, peer);
-        var raft = new NodeView(
+        var raft = new RaftNodeAdapter(
                 folder,
                 node,
                 settings.self,
@@ -178,7 +178,7 @@ public final class RaftStore implements Store {
     }
 
     /** A voter that is missing from its own voter list would wait forever. The likely cause is a damaged list. */
-    private static void checkVoter(Node node, DataFolder folder) throws StoreException {
+    private static void checkVoter(Node node, RaftDirectory folder) throws StoreException {
         var voters = ((NodeImpl) node).getCurrentConf();
         var self = node.getNodeId().getPeerId();
         if (folder.wasOpened() && !voters.contains(self)) {
@@ -187,7 +187,7 @@ public final class RaftStore implements Store {
     }
 
     private void initialise(
-            Node node, NodeOptions options, StorageFactory storage, Trouble trouble, Supplier<StoreException> diagnosis)
+            Node node, NodeOptions options, StorageFactory storage, FatalErrors trouble, Supplier<StoreException> diagnosis)
             throws StoreException {
         try {
             if (node.init(options)) {
@@ -202,7 +202,7 @@ public final class RaftStore implements Store {
     }
 
     private NodeOptions options(
-            DataFolder folder, SnapshotSeal seal, ClusterStateMachine machine, StorageFactory storage) {
+            RaftDirectory folder, SnapshotHeader seal, ClusterStateMachine machine, StorageFactory storage) {
         var options = new TransportOptions(settings.self.toString(), settings.channels, seal);
         var raft = options.getRaftOptions();
         raft.setSync(settings.sync == Sync.ALL);
@@ -239,18 +239,18 @@ public final class RaftStore implements Store {
     }
 
     @Override
-    public Proposed propose(Transaction transaction, long term) throws InterruptedException {
+    public ProposalOutcome propose(Transaction transaction, long term) throws InterruptedException {
         var now = running;
         if (now == null || now.machine.leaderTerm() != term) {
-            return new Proposed.NotLeader();
+            return new ProposalOutcome.NotLeader();
         }
-        return switch (Rehearsal.of(now.machine.state(), transaction)) {
-            case Rehearsal.Failed(var outcome) -> outcome;
-            case Rehearsal.Passed passed -> propose(now, passed, term);
+        return switch (TransactionDryRun.of(now.machine.state(), transaction)) {
+            case TransactionDryRun.Failed(var outcome) -> outcome;
+            case TransactionDryRun.Passed passed -> propose(now, passed, term);
         };
     }
 
-    private static Proposed propose(Running now, Rehearsal.Passed passed, long term) throws InterruptedException {
+    private static ProposalOutcome propose(Running now, TransactionDryRun.Passed passed, long term) throws InterruptedException {
         var proposal = new Proposal(passed);
         var task = new Task(ByteBuffer.wrap(passed.entry().toArray()), proposal);
         task.setExpectedTerm(term);

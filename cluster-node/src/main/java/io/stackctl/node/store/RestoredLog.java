@@ -28,7 +28,7 @@ public final class RestoredLog {
      * @param self the only voter from then on
      */
     public static void write(Path folder, Peer self, ClusterState state) throws StoreException {
-        var data = DataFolder.open(folder, self, DataKeys.in(folder));
+        var data = RaftDirectory.open(folder, self, DataKeys.in(folder));
         try {
             vote(data, folder);
             snapshot(data, self, state);
@@ -41,16 +41,16 @@ public final class RestoredLog {
     }
 
     /** Writes the vote with the snapshot's term, so that the first election uses a later term. */
-    private static void vote(DataFolder data, Path folder) throws IOException, StoreException {
+    private static void vote(RaftDirectory data, Path folder) throws IOException, StoreException {
         DurableFiles.createPrivateFolder(data.metaFolder());
-        var trouble = new Trouble((_, _) -> {});
+        var trouble = new FatalErrors((_, _) -> {});
         var vote = new VoteFile(data.metaFolder(), trouble, new DiskSpace(folder));
         if (!vote.setTermAndVotedFor(TERM, PeerId.emptyPeer())) {
             throw trouble.first().orElseThrow();
         }
     }
 
-    private static void snapshot(DataFolder data, Peer self, ClusterState state) throws IOException {
+    private static void snapshot(RaftDirectory data, Peer self, ClusterState state) throws IOException {
         DurableFiles.createPrivateFolder(data.snapshotFolder());
         var storage = new LocalSnapshotStorage(data.snapshotFolder().toString(), "", new RaftOptions());
         if (!storage.init(null)) {
@@ -62,7 +62,7 @@ public final class RestoredLog {
                 throw new IOException("Raft cannot create a snapshot in " + data.snapshotFolder());
             }
             var file = Path.of(writer.getPath(), SnapshotFile.NAME);
-            var seal = new SnapshotSeal(data.keys(), SnapshotFile.NAME);
+            var seal = new SnapshotHeader(data.keys(), SnapshotFile.NAME);
             new SnapshotFile(seal).write(file, new SnapshotFile.Snapshot(state, INDEX));
             var meta = RaftOutter.SnapshotMeta.newBuilder()
                     .setLastIncludedIndex(INDEX)

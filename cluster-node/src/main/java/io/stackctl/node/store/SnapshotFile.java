@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Stores the state as one encrypted file: a {@link SnapshotSeal} header, then {@link StateParts} bound to the header's
+ * Stores the state as one encrypted file: a {@link SnapshotHeader} header, then {@link StateParts} bound to the header's
  * format.
  */
 final class SnapshotFile {
@@ -23,15 +23,15 @@ final class SnapshotFile {
     /** A state and the index of the last log entry that it includes. */
     record Snapshot(ClusterState state, long index) {}
 
-    private final SnapshotSeal seal;
+    private final SnapshotHeader seal;
 
-    SnapshotFile(SnapshotSeal seal) {
+    SnapshotFile(SnapshotHeader seal) {
         this.seal = seal;
     }
 
     /** Writes the state, holding one part in memory at a time. Returns once the file is on disk. */
     void write(Path file, Snapshot snapshot) throws IOException {
-        try (var stream = new SteadyFile(file);
+        try (var stream = new SyncingFileOutput(file);
                 var output = new DataOutputStream(new BufferedOutputStream(stream))) {
             var sealed = seal.create(snapshot.state().settings().format());
             output.write(sealed.header().toArray());
@@ -44,8 +44,8 @@ final class SnapshotFile {
     /** Reads a state, rejecting an incomplete or modified file. */
     Snapshot read(Path file) throws IOException, StoreException {
         try (var input = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-            var header = input.readNBytes(SnapshotSeal.HEADER);
-            if (header.length < SnapshotSeal.HEADER) {
+            var header = input.readNBytes(SnapshotHeader.HEADER);
+            if (header.length < SnapshotHeader.HEADER) {
                 throw new EOFException();
             }
             return parts(seal.open(header)).read(input);
@@ -61,7 +61,7 @@ final class SnapshotFile {
      * Binds the parts only to the format, because the rest of the header is re-encrypted when the file goes to another
      * manager.
      */
-    private static StateParts parts(SnapshotSeal.Sealed sealed) {
+    private static StateParts parts(SnapshotHeader.Sealed sealed) {
         var format = Bytes.of(Arrays.copyOf(sealed.header().toArray(), Short.BYTES));
         return new StateParts(sealed.rest(), format);
     }

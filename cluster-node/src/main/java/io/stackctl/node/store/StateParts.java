@@ -31,7 +31,7 @@ final class StateParts {
     private static final byte END = 3;
     private static final int HEAD_BYTES = 3 * Long.BYTES + Integer.BYTES;
 
-    private final Sealing sealing;
+    private final DataCipher sealing;
     private final Bytes binding;
     private long parts;
 
@@ -41,7 +41,7 @@ final class StateParts {
      * @param sealing the cipher with the file's own key
      * @param binding the header data that the parts authenticate
      */
-    StateParts(Sealing sealing, Bytes binding) {
+    StateParts(DataCipher sealing, Bytes binding) {
         this.sealing = sealing;
         this.binding = binding;
     }

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 final class StorageFactory implements JRaftServiceFactory {
     private final JRaftServiceFactory standard = new DefaultJRaftServiceFactory();
     private final LogEncryption encryption;
-    private final Trouble trouble;
+    private final FatalErrors trouble;
     private final DiskSpace space;
     private final Runnable beforeWrite;
     private final VoterHistory voters = new VoterHistory();
     private @Nullable LogStorage log;
 
-    StorageFactory(Sealings sealing, Trouble trouble, DiskSpace space, Runnable beforeWrite) {
+    StorageFactory(DataCiphers sealing, FatalErrors trouble, DiskSpace space, Runnable beforeWrite) {
         this.beforeWrite = beforeWrite;
         encryption = new LogEncryption(sealing, trouble);
         this.trouble = trouble;

@@ -42,7 +42,7 @@ public interface Store extends AutoCloseable {
      *
      * @param term the term from {@link Listener#leaderStart}; nothing is proposed in any other term
      */
-    Proposed propose(Transaction transaction, long term) throws InterruptedException;
+    ProposalOutcome propose(Transaction transaction, long term) throws InterruptedException;
 
     /** Stops all threads. Everything applied is on disk. Pending proposals complete as unknown. */
     @Override

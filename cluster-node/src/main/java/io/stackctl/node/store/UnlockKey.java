@@ -8,14 +8,14 @@ import java.util.Optional;
 /**
  * Decrypts the data keys of a locked manager. Uses Docker's format: {@code SWMKEY-1-} followed by the key in base64.
  *
- * @param key {@link Sealing#KEY_BYTES} bytes
+ * @param key {@link DataCipher#KEY_BYTES} bytes
  */
 public record UnlockKey(Bytes key) {
     private static final String PREFIX = "SWMKEY-1-";
 
     public UnlockKey {
-        if (key.size() != Sealing.KEY_BYTES) {
-            throw new IllegalArgumentException("an unlock key must have " + Sealing.KEY_BYTES + " bytes");
+        if (key.size() != DataCipher.KEY_BYTES) {
+            throw new IllegalArgumentException("an unlock key must have " + DataCipher.KEY_BYTES + " bytes");
         }
     }
 
@@ -25,7 +25,7 @@ public record UnlockKey(Bytes key) {
     }
 
     static byte[] random() {
-        var key = new byte[Sealing.KEY_BYTES];
+        var key = new byte[DataCipher.KEY_BYTES];
         new SecureRandom().nextBytes(key);
         return key;
     }
@@ -38,7 +38,7 @@ public record UnlockKey(Bytes key) {
         }
         try {
             var key = Base64.getDecoder().decode(line.substring(PREFIX.length()));
-            return key.length == Sealing.KEY_BYTES ? Optional.of(new UnlockKey(Bytes.of(key))) : Optional.empty();
+            return key.length == DataCipher.KEY_BYTES ? Optional.of(new UnlockKey(Bytes.of(key))) : Optional.empty();
         } catch (IllegalArgumentException notBase64) {
             return Optional.empty();
         }

@@ -20,12 +20,12 @@ final class VoteFile implements RaftMetaStorage {
     private static final Pattern LINE = Pattern.compile("term (\\d{1,18}) vote (\\S+) sum ([0-9a-f]{1,8})\n");
 
     private final Path file;
-    private final Trouble trouble;
+    private final FatalErrors trouble;
     private final DiskSpace space;
     private long term;
     private PeerId vote = PeerId.emptyPeer();
 
-    VoteFile(Path folder, Trouble trouble, DiskSpace space) {
+    VoteFile(Path folder, FatalErrors trouble, DiskSpace space) {
         this.file = folder.resolve(NAME);
         this.trouble = trouble;
         this.space = space;

@@ -8,7 +8,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
-import io.stackctl.node.limits.Looks;
+import io.stackctl.node.limits.PollIntervals;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +23,10 @@ final class Voters implements Quorum {
     private static final byte[] NO_CONTEXT = {};
 
     private final Node node;
-    private final DataFolder folder;
+    private final RaftDirectory folder;
     private final VoterHistory history;
 
-    Voters(Node node, DataFolder folder, VoterHistory history) {
+    Voters(Node node, RaftDirectory folder, VoterHistory history) {
         this.node = node;
         this.folder = folder;
         this.history = history;
@@ -121,7 +121,7 @@ final class Voters implements Quorum {
             if (leader != null && !leader.isEmpty() && !leader.equals(self)) {
                 return true;
             }
-            TimeUnit.NANOSECONDS.sleep(Looks.RAFT.toNanos());
+            TimeUnit.NANOSECONDS.sleep(PollIntervals.RAFT.toNanos());
         }
         return false;
     }

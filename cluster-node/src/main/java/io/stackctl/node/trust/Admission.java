@@ -71,7 +71,7 @@ final class Admission {
     }
 
     /** Authorizes the certificate's holder against the current state. */
-    private Caller caller(Holder holder, X509Certificate certificate, Optional<SocketAddress> address)
+    private Caller caller(CertificateHolder holder, X509Certificate certificate, Optional<SocketAddress> address)
             throws StatusException {
         var current = state.get();
         if (holder instanceof Subject subject && access == Access.PEER) {
@@ -83,7 +83,7 @@ final class Admission {
         return switch (holder) {
             case Subject subject -> node(subject, current, host(address));
             case Operator operator -> operator(operator, issued(certificate), current, host(address));
-            case ToolServer server ->
+            case DockerApiServerSubject server ->
                 throw refused(Status.PERMISSION_DENIED, "Permission denied: the certificate of " + described(server) + " cannot be used as a client certificate");
         };
     }
@@ -134,17 +134,17 @@ final class Admission {
         return new Caller.Member(subject.node(), Node.Role.MANAGER, host);
     }
 
-    private static String described(Holder holder) {
+    private static String described(CertificateHolder holder) {
         return switch (holder) {
             case Subject subject -> "node " + subject.node();
             case Operator operator -> "client " + operator.id();
-            case ToolServer server -> "the Docker API server on node " + server.node();
+            case DockerApiServerSubject server -> "the Docker API server on node " + server.node();
         };
     }
 
-    private static Holder holder(X509Certificate certificate) throws StatusException {
+    private static CertificateHolder holder(X509Certificate certificate) throws StatusException {
         try {
-            return Holder.of(certificate);
+            return CertificateHolder.of(certificate);
         } catch (TrustException e) {
             throw refused(Status.UNAUTHENTICATED, String.valueOf(e.getMessage()));
         }

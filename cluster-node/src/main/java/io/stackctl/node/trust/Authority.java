@@ -180,7 +180,7 @@ public final class Authority implements Issuer {
     }
 
     @Override
-    public String issue(byte[] request, Holder holder, Duration life, Instant now) throws TrustException {
+    public String issue(byte[] request, CertificateHolder holder, Duration life, Instant now) throws TrustException {
         var subject = new X500NameBuilder(BCStyle.INSTANCE)
                 .addRDN(BCStyle.O, holder.cluster().value())
                 .addRDN(BCStyle.OU, holder.unit())
@@ -246,18 +246,18 @@ public final class Authority implements Issuer {
     }
 
     /** Nodes are both clients and servers. An operator is only a client, and the Docker API server is only a server. */
-    private static KeyPurposeId[] purposes(Holder holder) {
+    private static KeyPurposeId[] purposes(CertificateHolder holder) {
         return switch (holder) {
             case Subject _ -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
             case Operator _ -> new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth};
-            case ToolServer _ -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
+            case DockerApiServerSubject _ -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
         };
     }
 
-    private static GeneralNames names(Holder holder) {
+    private static GeneralNames names(CertificateHolder holder) {
         return new GeneralNames(holder.hosts().stream()
                 .map(name ->
-                        new GeneralName(ToolServer.isAddress(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
+                        new GeneralName(DockerApiServerSubject.isAddress(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
                 .toArray(GeneralName[]::new));
     }
 

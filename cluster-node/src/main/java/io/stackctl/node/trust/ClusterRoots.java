@@ -42,9 +42,9 @@ final class ClusterRoots extends X509ExtendedTrustManager {
         return CertificatePaths.to(Pem.certificates(pem));
     }
 
-    private Holder ofCluster(X509Certificate[] chain) throws CertificateException {
+    private CertificateHolder ofCluster(X509Certificate[] chain) throws CertificateException {
         try {
-            var subject = Holder.of(chain[0]);
+            var subject = CertificateHolder.of(chain[0]);
             if (!subject.cluster().equals(cluster)) {
                 throw new CertificateException(
                         "the certificate belongs to cluster " + subject.cluster() + ", but this node belongs to cluster " + cluster);

@@ -7,7 +7,7 @@ import io.netty.handler.ssl.SslContext;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.net.EventLoops;
-import io.stackctl.wire.MetadataRoom;
+import io.stackctl.wire.MetadataLimit;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -42,8 +42,8 @@ public final class Dialer {
                 .eventLoopGroup(loops.group())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) TrustLimits.DIAL.toMillis())
                 .maxInboundMessageSize(Limits.MESSAGE_BYTES)
-                .maxInboundMetadataSize(MetadataRoom.BYTES)
-                .intercept(MetadataRoom.told())
+                .maxInboundMetadataSize(MetadataLimit.BYTES)
+                .intercept(MetadataLimit.told())
                 .keepAliveTime(TrustLimits.KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
                 .keepAliveTimeout(TrustLimits.KEEP_ALIVE_ANSWER.toSeconds(), TimeUnit.SECONDS)
                 // Nodes connect directly, even if the host is configured with a proxy.

@@ -93,7 +93,7 @@ public final class ExternalAuthority implements Issuer {
                     own.map(NodeCredentials::shown)
                             .map(keys -> new KeyManager[] {keys})
                             .orElse(new KeyManager[0]),
-                    new TrustManager[] {new OutsideTrust(roots)},
+                    new TrustManager[] {new ExternalServerTrust(roots)},
                     new SecureRandom());
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
@@ -102,7 +102,7 @@ public final class ExternalAuthority implements Issuer {
     }
 
     @Override
-    public String issue(byte[] request, Holder holder, Duration life, Instant now) throws TrustException {
+    public String issue(byte[] request, CertificateHolder holder, Duration life, Instant now) throws TrustException {
         Authority.proven(request);
         var body = JSON.createObjectNode();
         holder.hosts().forEach(body.putArray("hosts")::add);
@@ -132,11 +132,11 @@ public final class ExternalAuthority implements Issuer {
         return Pem.certificates(List.of(made));
     }
 
-    private void check(String chain, byte[] request, Holder expected) throws TrustException {
+    private void check(String chain, byte[] request, CertificateHolder expected) throws TrustException {
         var certificates = Pem.certificates(chain);
         var own = certificates.getFirst();
         if (!own.getPublicKey().equals(Authority.proven(request))
-                || !Holder.of(own).equals(expected)) {
+                || !CertificateHolder.of(own).equals(expected)) {
             throw new TrustException("the external CA issued a certificate that does not match the request");
         }
         try {

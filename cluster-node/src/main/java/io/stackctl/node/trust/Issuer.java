@@ -16,7 +16,7 @@ public interface Issuer {
      * @return the certificate and its chain, as PEM
      * @throws TrustException if the request cannot be signed
      */
-    String issue(byte[] request, Holder holder, Duration life, Instant now) throws TrustException;
+    String issue(byte[] request, CertificateHolder holder, Duration life, Instant now) throws TrustException;
 
     /** Issues a node certificate. */
     default String issue(byte[] request, NodeId node, Node.Role role, ClusterId cluster, Duration life, Instant now)

@@ -8,9 +8,9 @@ import io.netty.channel.ChannelOption;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.net.EventLoops;
-import io.stackctl.node.net.FittingFields;
-import io.stackctl.node.net.FittingStatuses;
-import io.stackctl.wire.MetadataRoom;
+import io.stackctl.node.net.ResponseFieldFilter;
+import io.stackctl.node.net.StatusTruncator;
+import io.stackctl.wire.MetadataLimit;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -55,9 +55,9 @@ public final class NodePort implements AutoCloseable {
                     .withOption(ChannelOption.SO_REUSEADDR, true)
                     .sslContext(credentials.server())
                     .maxInboundMessageSize(Limits.MESSAGE_BYTES)
-                    .maxInboundMetadataSize(MetadataRoom.BYTES)
-                    .intercept(new FittingStatuses())
-                    .intercept(new FittingFields())
+                    .maxInboundMetadataSize(MetadataLimit.BYTES)
+                    .intercept(new StatusTruncator())
+                    .intercept(new ResponseFieldFilter())
                     .maxConcurrentCallsPerConnection(TrustLimits.CALLS_PER_CONNECTION)
                     .handshakeTimeout(TrustLimits.HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS)
                     .keepAliveTime(Limits.CLIENT_SILENCE.toSeconds(), TimeUnit.SECONDS)
@@ -97,7 +97,7 @@ public final class NodePort implements AutoCloseable {
 
     /** Adds a service. Its handlers find the {@link Caller} in the gRPC context. */
     public void serve(BindableService service, Access access) {
-        var gate = new Gate(new Admission(access, state, clock, connections));
+        var gate = new AuthorizationInterceptor(new Admission(access, state, clock, connections));
         services.add(ServerInterceptors.intercept(service, gate));
     }
 

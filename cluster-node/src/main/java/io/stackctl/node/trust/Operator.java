@@ -8,7 +8,7 @@ import java.util.List;
  * The subject of a client certificate, which an operator uses to call managers over the network. It is not a node and
  * cannot act as a server.
  */
-public record Operator(ClientId id, ClusterId cluster) implements Holder {
+public record Operator(ClientId id, ClusterId cluster) implements CertificateHolder {
     static final String UNIT = "swarm-client";
 
     @Override

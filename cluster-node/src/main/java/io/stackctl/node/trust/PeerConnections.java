@@ -25,7 +25,7 @@ final class PeerConnections {
     /** Connections on which a caller was authorized as a manager and may still be served as a manager. */
     private final Set<SocketAddress> managing = ConcurrentHashMap.newKeySet();
 
-    private record Owner(Holder holder, Instant expires) {
+    private record Owner(CertificateHolder holder, Instant expires) {
         boolean standsIn(ClusterState state, Instant now, boolean managing) {
             return now.isBefore(expires)
                     && switch (holder) {
@@ -37,7 +37,7 @@ final class PeerConnections {
                                     .flatMap(trust -> trust.client(operator.id()))
                                     .filter(client -> now.isBefore(client.expires()))
                                     .isPresent();
-                        case ToolServer _ -> false;
+                        case DockerApiServerSubject _ -> false;
                     };
         }
     }
@@ -68,7 +68,7 @@ final class PeerConnections {
         });
     }
 
-    void belongs(SocketAddress address, Holder owner, Instant expires) {
+    void belongs(SocketAddress address, CertificateHolder owner, Instant expires) {
         if (open.containsKey(address)) {
             owners.put(address, new Owner(owner, expires));
         }

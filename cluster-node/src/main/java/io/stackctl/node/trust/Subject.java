@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param incarnation the node's incarnation when the certificate was issued, which grows with each promotion; values
  *     above 1 are stored as a subject alternative name
  */
-public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cluster) implements Holder {
+public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cluster) implements CertificateHolder {
     static final String MANAGER = "swarm-manager";
     static final String WORKER = "swarm-worker";
 
@@ -46,11 +46,11 @@ public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cl
     }
 
     static Subject of(X509Certificate certificate) throws TrustException {
-        return switch (Holder.of(certificate)) {
+        return switch (CertificateHolder.of(certificate)) {
             case Subject node -> node;
             case Operator operator ->
                 throw new TrustException("expected a node certificate, but this is client certificate " + operator.id());
-            case ToolServer server ->
+            case DockerApiServerSubject server ->
                 throw new TrustException("expected a node certificate, but this is the Docker API server certificate of node " + server.node());
         };
     }

@@ -146,6 +146,6 @@ final class TransitDevice {
 
     /** Forwarded client traffic arrives on a different interface than this node's route to the client. */
     private static void letClientsThrough() throws IOException {
-        SourceCheck.loosen(NAME);
+        ReversePathFilter.loosen(NAME);
     }
 }

@@ -46,7 +46,7 @@ public final class Tunnels implements NetworkJoiner {
     private Optional<DataPath> path = Optional.empty();
 
     private final Map<NetworkId, ForwardingEntries> joined = new HashMap<>();
-    private final Map<NetworkId, ForeignAddresses> foreign = new HashMap<>();
+    private final Map<NetworkId, RemoteAddresses> foreign = new HashMap<>();
     private Optional<NodePicture> latest = Optional.empty();
     /** True until a manager has confirmed that {@link #latest} is still current. */
     private boolean kept;
@@ -170,7 +170,7 @@ public final class Tunnels implements NetworkJoiner {
     private void reachPeers() throws IOException {
         var behind = new TreeSet<String>();
         for (var network : encrypted()) {
-            foreign.getOrDefault(network, ForeignAddresses.NONE)
+            foreign.getOrDefault(network, RemoteAddresses.NONE)
                     .foreign()
                     .values()
                     .forEach(behind::add);
@@ -246,7 +246,7 @@ public final class Tunnels implements NetworkJoiner {
         }
         latest = Optional.of(picture);
         stale = false;
-        var troubles = new Troubles();
+        var troubles = new FailureCollector();
         for (var network : picture.networks().values()) {
             troubles.collect(() -> lead(network));
         }
@@ -347,7 +347,7 @@ public final class Tunnels implements NetworkJoiner {
 
     private void tell(NetworkId network, NodePicture picture) throws IOException {
         var here = picture.transit().map(way -> way.nodes().get(way.own()));
-        var next = foreign.getOrDefault(network, ForeignAddresses.NONE)
+        var next = foreign.getOrDefault(network, RemoteAddresses.NONE)
                 .next(picture.endpoints().getOrDefault(network, Table.empty()), here);
         foreign.put(network, next);
         try {

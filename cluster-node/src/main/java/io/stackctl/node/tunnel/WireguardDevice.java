@@ -1,7 +1,7 @@
 package io.stackctl.node.tunnel;
 
 import io.stackctl.cluster.Vxlan;
-import io.stackctl.node.limits.Looks;
+import io.stackctl.node.limits.PollIntervals;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.NetworkInterface;
@@ -84,7 +84,7 @@ final class WireguardDevice {
                 var before = wg.isPresent() && isOurs() ? kept(wg.get()) : Optional.<WireguardKey>empty();
                 key = wg.isEmpty() || before.isPresent() ? before : Optional.of(first(ip));
             } catch (IOException cannot) {
-                nextLook = System.nanoTime() + Looks.WIREGUARD.toNanos();
+                nextLook = System.nanoTime() + PollIntervals.WIREGUARD.toNanos();
                 tell("this node cannot join encrypted networks: " + cannot.getMessage());
             }
         }
@@ -153,7 +153,7 @@ final class WireguardDevice {
         // Behind NAT no other interface has the address, and the kernel sends only from local addresses.
         var any = Underlay.having(address).isEmpty() ? address : DUMMY;
         setAddress(ip, NAME, any);
-        SourceCheck.loosen(NAME);
+        ReversePathFilter.loosen(NAME);
     }
 
     /**

@@ -12,11 +12,11 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 class EndingConnectionsTest {
-    private static final Connections FIRST = Connections.answeredBy(InetAddress.ofLiteral("10.0.0.1"));
-    private static final Connections SECOND = Connections.answeredBy(InetAddress.ofLiteral("10.0.0.2"));
-    private static final Connections THIRD = Connections.answeredBy(InetAddress.ofLiteral("10.0.0.3"));
+    private static final ConnectionSelector FIRST = ConnectionSelector.answeredBy(InetAddress.ofLiteral("10.0.0.1"));
+    private static final ConnectionSelector SECOND = ConnectionSelector.answeredBy(InetAddress.ofLiteral("10.0.0.2"));
+    private static final ConnectionSelector THIRD = ConnectionSelector.answeredBy(InetAddress.ofLiteral("10.0.0.3"));
 
-    private final BlockingQueue<Set<Connections>> begun = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Set<ConnectionSelector>> begun = new LinkedBlockingQueue<>();
     private final Semaphore mayEnd = new Semaphore(0);
     private final EndingConnections ending = new EndingConnections(some -> {
         begun.add(some);

@@ -18,7 +18,7 @@ class NamesOfStacksTest {
     private static final InetAddress BLOG = address(202);
     private static final InetAddress LONE = address(203);
 
-    private final Names names = new Names(new DnsTable(
+    private final NameResolver names = new NameResolver(new DnsTable(
             Map.of(
                     SHOP,
                     client("shop", "shared", "own"),
@@ -75,7 +75,7 @@ class NamesOfStacksTest {
     @Test
     void theSuffixOfAnotherNetworkIsUnknown() {
         assertThat(names.find(BLOG, new Question("db.own", DnsRecordType.A.intValue(), Query.CLASS_IN, 0)))
-                .isEqualTo(new Names.Found.Unknown());
+                .isEqualTo(new NameResolver.Found.Unknown());
     }
 
     private static InetAddress address(int last) {
@@ -88,6 +88,6 @@ class NamesOfStacksTest {
 
     private List<InetAddress> found(InetAddress asking, String name) {
         var question = new Question(name, DnsRecordType.A.intValue(), Query.CLASS_IN, 0);
-        return ((Names.Found.Addresses) names.find(asking, question)).addresses();
+        return ((NameResolver.Found.Addresses) names.find(asking, question)).addresses();
     }
 }

@@ -29,7 +29,7 @@ class ResponderTest {
             assertThat(responder.passedOn()).isZero();
 
             var addresses = List.of(InetAddress.ofLiteral("10.1.0.1"));
-            responder.use(new Names(new DnsTable(
+            responder.use(new NameResolver(new DnsTable(
                     Map.of(CLIENT, Client.on(List.of("shop"))),
                     Map.of("shop", new Zone(Map.of("web", addresses), Map.of())))));
             responder.overUdp(CLIENT, query, loops.group().next(), answers::add);

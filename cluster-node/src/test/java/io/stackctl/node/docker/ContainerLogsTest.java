@@ -93,9 +93,9 @@ class ContainerLogsTest {
         nanos++;
         var stamp = STAMP.format(Instant.ofEpochSecond(1_800_000_000, nanos));
         var rest = line + "\n";
-        while (rest.length() > LogPiece.FULL) {
-            keep(stream, stamp + rest.substring(0, LogPiece.FULL));
-            rest = rest.substring(LogPiece.FULL);
+        while (rest.length() > EngineLogChunk.FULL) {
+            keep(stream, stamp + rest.substring(0, EngineLogChunk.FULL));
+            rest = rest.substring(EngineLogChunk.FULL);
         }
         keep(stream, stamp + rest);
     }
@@ -120,7 +120,7 @@ class ContainerLogsTest {
     void aLongLineIsOneLineHoweverManyAreAskedFor(boolean ofTerminal) throws RuntimeFailure {
         terminal = ofTerminal;
         var longLine = "x".repeat(40_000);
-        var exact = "y".repeat(LogPiece.FULL);
+        var exact = "y".repeat(EngineLogChunk.FULL);
         write(1, "before");
         write(1, longLine);
         write(1, exact);

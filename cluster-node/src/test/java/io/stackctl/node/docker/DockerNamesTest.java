@@ -39,7 +39,7 @@ class DockerNamesTest {
     @Test
     void theMacAddressFollowsFromTheAddress() {
         var endpoint =
-                new ContainerOrder.Endpoint("n", Ipv4Address.parse("10.0.255.7").orElseThrow(), Immutable.emptyMap());
+                new ContainerDefinition.Endpoint("n", Ipv4Address.parse("10.0.255.7").orElseThrow(), Immutable.emptyMap());
 
         assertThat(endpoint.mac()).isEqualTo("02:42:0a:00:ff:07");
     }
@@ -67,7 +67,7 @@ class DockerNamesTest {
     })
     void aLineOfALogBeginsWithItsTime(String line, long nanos, String text) {
         var lines = new LogLines(100);
-        lines.add(LogPiece.parse((line + "\n").getBytes(StandardCharsets.UTF_8), true));
+        lines.add(EngineLogChunk.parse((line + "\n").getBytes(StandardCharsets.UTF_8), true));
         var frame = lines.next().orElseThrow();
 
         assertThat(frame.nanos()).isEqualTo(nanos);

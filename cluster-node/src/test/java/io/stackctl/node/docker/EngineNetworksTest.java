@@ -8,8 +8,8 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Vxlan;
-import io.stackctl.node.docker.ContainerOrder.Endpoint;
-import io.stackctl.node.docker.ContainerOrder.Networking;
+import io.stackctl.node.docker.ContainerDefinition.Endpoint;
+import io.stackctl.node.docker.ContainerDefinition.Networking;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
@@ -170,7 +170,7 @@ class EngineNetworksTest {
         networks.ensure(network(RANGE));
         engine.run(VISITOR);
         assertThat(networks.joined())
-                .containsExactly(new JoinedContainer(
+                .containsExactly(new StandaloneAttachment(
                         new AttachedContainer(
                                 new NetworkId("n1"),
                                 Ipv4Address.parse("10.9.0.241").orElseThrow(),

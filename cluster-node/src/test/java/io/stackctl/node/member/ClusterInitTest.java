@@ -8,7 +8,7 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.HostNetworks;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.proto.InitClusterRequest;
@@ -26,11 +26,11 @@ class ClusterInitTest {
         return read(request).poolPrefix();
     }
 
-    private static FoundCluster read(InitClusterRequest.Builder request) throws StatusException {
+    private static InitializeCluster read(InitClusterRequest.Builder request) throws StatusException {
         return read(request, false);
     }
 
-    private static FoundCluster read(InitClusterRequest.Builder request, boolean besideSwarm) throws StatusException {
+    private static InitializeCluster read(InitClusterRequest.Builder request, boolean besideSwarm) throws StatusException {
         var address = new PeerAddress("127.0.0.1", PeerAddress.DEFAULT_PORT);
         var identity = new NodeIdentity(new ClusterId("c"), new NodeId("n"), 1, address, address);
         return ClusterInit.read(request.build(), new RequestId("r"), identity, besideSwarm);

@@ -17,10 +17,10 @@ class RulesetTest {
 
     /** A table with a chain for each service, and the map that leads there. */
     private static Ruleset of(Map<String, List<String>> services) {
-        var spreads = Table.<String, Spread>empty();
+        var spreads = Table.<String, RoundRobinRule>empty();
         var elements = Table.<String, String>empty();
         for (var service : services.entrySet()) {
-            spreads = spreads.with("to-" + service.getKey(), new Spread("", service.getValue()));
+            spreads = spreads.with("to-" + service.getKey(), new RoundRobinRule("", service.getValue()));
             elements = elements.with(service.getKey(), "goto to-" + service.getKey());
         }
         var sets = new TreeMap<>(Map.of("services", elements));
@@ -69,7 +69,7 @@ class RulesetTest {
     /** The kernel begins with the first whenever a rule is new: tasks at the end would get less. */
     @Test
     void aNewRuleMayBeginWithAnyOfItsTargets() {
-        assertThat(new Spread("x", List.of("a", "b", "c")).text(_ -> 2))
+        assertThat(new RoundRobinRule("x", List.of("a", "b", "c")).text(_ -> 2))
                 .isEqualTo("x dnat to numgen inc mod 3 map { 0 : c, 1 : a, 2 : b }");
     }
 }

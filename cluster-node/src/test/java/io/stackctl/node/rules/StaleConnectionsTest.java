@@ -3,7 +3,7 @@ package io.stackctl.node.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Table;
-import io.stackctl.node.conntrack.Connections;
+import io.stackctl.node.conntrack.ConnectionSelector;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Address;
@@ -22,8 +22,8 @@ class StaleConnectionsTest {
     private static final Target OTHER_NODE =
             new Target(Ipv4Address.parse("198.19.0.2").orElseThrow(), 1040);
 
-    private static Connections datagramsOf(String answering) {
-        return Connections.datagramsAnsweredBy(InetAddress.ofLiteral(answering));
+    private static ConnectionSelector datagramsOf(String answering) {
+        return ConnectionSelector.datagramsAnsweredBy(InetAddress.ofLiteral(answering));
     }
 
     private static NodeRules rules(String protocol, List<Target> asked, List<Target> passed) {

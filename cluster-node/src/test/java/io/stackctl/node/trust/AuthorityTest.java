@@ -48,10 +48,10 @@ class AuthorityTest {
     @Test
     void aServerForToolsIsKnownByNamesAndAddressesAndIsNoNode() throws Exception {
         var request = SigningRequest.create();
-        var server = new ToolServer(NODE, List.of("m1.example.com", "192.0.2.1", "2001:db8::1"), CLUSTER);
+        var server = new DockerApiServerSubject(NODE, List.of("m1.example.com", "192.0.2.1", "2001:db8::1"), CLUSTER);
         var chain = authority.issue(request.encoded(), server, Trust.CERTIFICATE_LIFE, now);
         var certificate = Pem.certificates(chain).getFirst();
-        assertThat(Holder.of(certificate)).isEqualTo(server);
+        assertThat(CertificateHolder.of(certificate)).isEqualTo(server);
         assertThat(certificate.getSubjectAlternativeNames())
                 .containsExactlyInAnyOrder(
                         List.of(2, "m1.example.com"), List.of(7, "192.0.2.1"), List.of(7, "2001:db8:0:0:0:0:0:1"));

@@ -166,8 +166,8 @@ class ExternalAuthorityTest {
         var next = Authority.create(now);
         authorityOfRequest.set(next.root());
         var trust = Authority.trustOutside(root.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
-        var begun = new NextRoot(trust, Optional.empty(), now)
-                .begin(new NextRoot.Wish(
+        var begun = new RootRotationStart(trust, Optional.empty(), now)
+                .begin(new RootRotationStart.RotationTarget(
                         next.root(), Pem.key(Pem.key(next.keyBytes().toArray())), List.of()));
         assertThat(asked.get().path("profile").asString("")).isEqualTo("CA");
         assertThat(begun.rotation().orElseThrow().rootKey()).isPresent();

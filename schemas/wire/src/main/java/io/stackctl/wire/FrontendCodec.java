@@ -150,7 +150,7 @@ final class FrontendCodec {
     private static Frontend.Backend backend(BackendMessage message) throws DecodeException {
         return new Frontend.Backend(
                 new TaskKey(new ServiceId(message.getServiceId()), new TaskId(message.getTaskId())),
-                PictureCodec.address(message.getAddress()),
+                DesiredNodeStateCodec.address(message.getAddress()),
                 message.getPort(),
                 Decoding.when(message.hasNode(), message.getNode(), Ipv4Address::new));
     }

@@ -5,7 +5,7 @@
  *
  * <p>Decoding is strict: anything unknown is rejected with {@link io.stackctl.wire.DecodeException}, because a silently
  * dropped value would be lost from a spec or make the managers' states diverge. Only the CLI skips that check, when it
- * reads responses with {@link io.stackctl.wire.AnswerCodec}.
+ * reads responses with {@link io.stackctl.wire.ResponseCodec}.
  */
 @NullMarked
 package io.stackctl.wire;

@@ -43,7 +43,7 @@ public final class WorkflowCommands {
     }
 
     /** Writes an annotation. {@code level} is {@code error} or {@code warning}. */
-    public void annotate(String level, Optional<Place> place, String title, String message) {
+    public void annotate(String level, Optional<SourceLocation> place, String title, String message) {
         var at = place.map(found -> "file=" + property(file(found.file())) + ",line=" + found.line() + ",col="
                         + found.column() + ",")
                 .orElse("");

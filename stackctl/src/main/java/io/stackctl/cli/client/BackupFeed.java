@@ -15,14 +15,14 @@ public final class BackupFeed implements AutoCloseable {
     }
 
     /** Returns the backup's label. Call it once, before reading the content. */
-    public DisasterClient.Label label() throws ClusterException, InterruptedException {
+    public DisasterRecoveryClient.Label label() throws ClusterException, InterruptedException {
         try {
             var first = call.read();
             if (first == null || !first.hasLabel()) {
                 throw new ClusterException(
                         ClusterException.Reason.OTHER, "the manager did not send the description of the backup's contents");
             }
-            return DisasterClient.label(first.getLabel());
+            return DisasterRecoveryClient.label(first.getLabel());
         } catch (StatusException failure) {
             throw Calls.of(failure);
         }

@@ -58,8 +58,8 @@ public final class CertificateClient {
     }
 
     /** A request for a certificate. Its key is generated locally and never sent. */
-    public record Wish(String name, Duration life, ClientKey key) {
-        public Wish(String name, Duration life) {
+    public record CertificateRequest(String name, Duration life, ClientKey key) {
+        public CertificateRequest(String name, Duration life) {
             this(name, life, ClientKey.create());
         }
 
@@ -83,10 +83,10 @@ public final class CertificateClient {
     }
 
     public Issued issue(String name, Duration life) throws ClusterException, InterruptedException {
-        return issue(new Wish(name, life));
+        return issue(new CertificateRequest(name, life));
     }
 
-    public Issued issue(Wish wish) throws ClusterException, InterruptedException {
+    public Issued issue(CertificateRequest wish) throws ClusterException, InterruptedException {
         var request = wish.message();
         return Calls.retried(() -> wish.issued(control().issueClientCertificate(request)));
     }

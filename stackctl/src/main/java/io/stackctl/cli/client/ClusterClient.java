@@ -52,7 +52,7 @@ public final class ClusterClient implements AutoCloseable {
         return switch (host) {
             case HostAddress.Unix here -> {
                 var thread = new ConnectionThread();
-                var made = Ahead.begin(() -> UnixConnection.quick(here, thread));
+                var made = Preload.begin(() -> UnixConnection.quick(here, thread));
                 UnixConnection.probe(here);
                 var channel = made.await();
                 yield new ClusterClient(channel, channel, thread::close);
@@ -73,11 +73,11 @@ public final class ClusterClient implements AutoCloseable {
                                 there + " requires a client certificate: specify its file with --certificate or " + "$STACKCTL_CERTIFICATE. An operator can create one with: stackctl swarm client create"));
                 var own = ClientCertificate.read(file);
                 own.checkHolds(file.toString(), Instant.now());
-                var first = FirstToReply.of(ManagerFile.candidates(there), TcpConnection::probe);
+                var first = FirstReachableManager.of(ManagerAddressCache.candidates(there), TcpConnection::probe);
                 var thread = new ConnectionThread();
                 var connection = TcpConnection.open(first, own, thread);
                 Channel channel = there.managers()
-                        .map(kept -> ClientInterceptors.intercept(connection, new ManagerFile(kept)))
+                        .map(kept -> ClientInterceptors.intercept(connection, new ManagerAddressCache(kept)))
                         .orElse(connection);
                 yield new ClusterClient(connection, channel, thread::close);
             }
@@ -377,8 +377,8 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Returns the client for backup and disaster recovery, on the same connection. */
-    public DisasterClient disaster() {
-        return new DisasterClient(channel);
+    public DisasterRecoveryClient disaster() {
+        return new DisasterRecoveryClient(channel);
     }
 
     /** Leaves the swarm. Returns once everything that belongs to the swarm is removed from the node. */

@@ -24,13 +24,13 @@ final class ManagerTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager paths;
 
     /** Thrown when the server is not a manager of the expected cluster. */
-    static final class NotOurs extends CertificateException {
+    static final class UntrustedServerException extends CertificateException {
         @Serial
         private static final long serialVersionUID = 1L;
 
         private final Reason reason;
 
-        NotOurs(Reason reason, String sentence) {
+        UntrustedServerException(Reason reason, String sentence) {
             super(sentence);
             this.reason = reason;
         }
@@ -56,7 +56,7 @@ final class ManagerTrust extends X509ExtendedTrustManager {
             if (!said.equals(cluster)) {
                 throw other();
             }
-            throw new NotOurs(
+            throw new UntrustedServerException(
                     Reason.REFUSED,
                     host + " is not trusted: its certificate is invalid or does not chain to the root certificate in the " + "client certificate file. If the swarm's root certificate was rotated, create a new client " + "certificate with: stackctl swarm client create (" + stranger.getMessage() + ")");
         }
@@ -64,19 +64,19 @@ final class ManagerTrust extends X509ExtendedTrustManager {
             throw other();
         }
         if (unit.equals(WORKER)) {
-            throw new NotOurs(
+            throw new UntrustedServerException(
                     Reason.NO_CLUSTER,
                     "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state. Please run"
                             + " this command on a manager node or promote the current node to a manager. (" + host
                             + ")");
         }
         if (!unit.equals(MANAGER)) {
-            throw new NotOurs(Reason.REFUSED, host + " is not a swarm manager: its certificate has the role " + unit);
+            throw new UntrustedServerException(Reason.REFUSED, host + " is not a swarm manager: its certificate has the role " + unit);
         }
     }
 
-    private NotOurs other() {
-        return new NotOurs(
+    private UntrustedServerException other() {
+        return new UntrustedServerException(
                 Reason.REFUSED, host + " does not belong to swarm " + cluster + ", which issued the client certificate");
     }
 

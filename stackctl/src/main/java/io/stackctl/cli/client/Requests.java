@@ -33,7 +33,7 @@ public final class Requests {
             String message,
             Optional<String> gitRevision,
             SortedMap<String, String> registryAuth,
-            Conduct conduct) {
+            DeploySettings conduct) {
         /** Omits the secret contents. */
         @Override
         public String toString() {
@@ -51,18 +51,18 @@ public final class Requests {
      * @param inheritsPorts whether the published ports are being released by their current owner, so that they need not
      *     be free yet
      */
-    public record Conduct(
+    public record DeploySettings(
             String plan,
             Optional<StackRevision.OnFailure> onFailure,
             int keep,
             Optional<CanarySize> canary,
             boolean inheritsPorts) {
-        public Conduct(
+        public DeploySettings(
                 String plan, Optional<StackRevision.OnFailure> onFailure, int keep, Optional<CanarySize> canary) {
             this(plan, onFailure, keep, canary, false);
         }
 
-        public Conduct(String plan, Optional<StackRevision.OnFailure> onFailure, int keep) {
+        public DeploySettings(String plan, Optional<StackRevision.OnFailure> onFailure, int keep) {
             this(plan, onFailure, keep, Optional.empty());
         }
     }

@@ -9,7 +9,7 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.wire.AnswerCodec;
+import io.stackctl.wire.ResponseCodec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.Pairs;
@@ -61,16 +61,16 @@ public final class ResponseMessages {
         for (ServiceStateMessage message : messages) {
             var tasks = new ArrayList<Task>();
             for (TaskMessage task : message.getTasksList()) {
-                tasks.add(AnswerCodec.task(task));
+                tasks.add(ResponseCodec.task(task));
             }
             Optional<String> stack = message.hasStackName() ? Optional.of(message.getStackName()) : Optional.empty();
             services.add(new ServiceState(
-                    AnswerCodec.service(message.getService()),
-                    AnswerCodec.spec(message.getSpec()),
+                    ResponseCodec.service(message.getService()),
+                    ResponseCodec.spec(message.getSpec()),
                     tasks,
                     stack,
                     message.hasPreviousSpec()
-                            ? Optional.of(AnswerCodec.spec(message.getPreviousSpec()))
+                            ? Optional.of(ResponseCodec.spec(message.getPreviousSpec()))
                             : Optional.empty(),
                     Pairs.fromMessages(message.getVirtualAddressesList()),
                     message.hasQuarantine()
@@ -83,7 +83,7 @@ public final class ResponseMessages {
     static List<Node> nodes(List<NodeMessage> messages) throws DecodeException {
         var nodes = new ArrayList<Node>();
         for (NodeMessage message : messages) {
-            nodes.add(AnswerCodec.node(message));
+            nodes.add(ResponseCodec.node(message));
         }
         return nodes;
     }
@@ -100,7 +100,7 @@ public final class ResponseMessages {
 
     static Responses.Preview preview(PlanMessage reply) throws DecodeException {
         return new Responses.Preview(
-                AnswerCodec.plan(reply), List.copyOf(reply.getWarningsList()), List.copyOf(reply.getUncheckedList()));
+                ResponseCodec.plan(reply), List.copyOf(reply.getWarningsList()), List.copyOf(reply.getUncheckedList()));
     }
 
     static Responses.ServiceChanged service(ServiceReply reply) throws DecodeException {
@@ -118,7 +118,7 @@ public final class ResponseMessages {
     private static List<PlanStep> steps(List<PlanStepMessage> messages) throws DecodeException {
         var steps = new ArrayList<PlanStep>();
         for (var message : messages) {
-            steps.add(AnswerCodec.step(message));
+            steps.add(ResponseCodec.step(message));
         }
         return List.copyOf(steps);
     }
@@ -143,7 +143,7 @@ public final class ResponseMessages {
     static List<Responses.StackSummary> stacks(ListStacksReply reply) throws DecodeException {
         var stacks = new ArrayList<Responses.StackSummary>();
         for (var message : reply.getStacksList()) {
-            stacks.add(new Responses.StackSummary(AnswerCodec.stack(message.getStack()), message.getServices()));
+            stacks.add(new Responses.StackSummary(ResponseCodec.stack(message.getStack()), message.getServices()));
         }
         return stacks;
     }
@@ -157,7 +157,7 @@ public final class ResponseMessages {
         Map<SpecKey, ServiceSpec> specs = new TreeMap<>();
         for (var message : reply.getSpecsList()) {
             var key = new SpecKey(new ServiceId(message.getServiceId()), new SpecVersion(message.getVersion()));
-            specs.put(key, AnswerCodec.spec(message.getSpec()));
+            specs.put(key, ResponseCodec.spec(message.getSpec()));
         }
         return new Responses.Tasks(
                 services(reply.getServicesList()),

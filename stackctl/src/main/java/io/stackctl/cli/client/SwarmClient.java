@@ -225,8 +225,8 @@ public final class SwarmClient {
     }
 
     /** Tests the network paths between all nodes, which takes several seconds. */
-    public NodeWays probe() throws ClusterException, InterruptedException {
-        return Calls.retried(() -> NodeWays.of(NodeProbesGrpc.newBlockingStub(channel)
+    public NetworkPaths probe() throws ClusterException, InterruptedException {
+        return Calls.retried(() -> NetworkPaths.of(NodeProbesGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Limits.PROBE_CALL.toMillis(), TimeUnit.MILLISECONDS)
                 .probeNodes(ProbeNodesRequest.getDefaultInstance())));
     }
@@ -286,7 +286,7 @@ public final class SwarmClient {
      * Starts a rotation; {@link #cluster()} reports its progress. {@code own} requests a replacement for the caller's
      * client certificate, which becomes invalid together with the current root.
      */
-    public Begun rotateRoot(NextRoot next, Optional<CertificateClient.Wish> own)
+    public Begun rotateRoot(NextRoot next, Optional<CertificateClient.CertificateRequest> own)
             throws ClusterException, InterruptedException {
         var request = RotateRootRequest.newBuilder()
                 .setRequestId(newRequestId())
@@ -294,7 +294,7 @@ public final class SwarmClient {
                 .setRootKey(next.rootKey())
                 .addAllExternals(RequestMessages.externals(next.externals()));
         next.certificateLife().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
-        own.map(CertificateClient.Wish::message).ifPresent(request::setClient);
+        own.map(CertificateClient.CertificateRequest::message).ifPresent(request::setClient);
         return Calls.retried(() -> {
             var reply = control().rotateRoot(request.build());
             return new Begun(

@@ -8,7 +8,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.stackctl.cli.client.ClusterException.Reason;
-import io.stackctl.wire.MetadataRoom;
+import io.stackctl.wire.MetadataLimit;
 import io.stackctl.wire.ReaderFormat;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -75,8 +75,8 @@ final class TcpConnection {
                     .sslContext(tls)
                     .overrideAuthority(ANY_MANAGER)
                     .maxInboundMessageSize(Limits.ANSWER_BYTES)
-                    .maxInboundMetadataSize(MetadataRoom.BYTES)
-                    .intercept(MetadataRoom.told(), ReaderFormat.told())
+                    .maxInboundMetadataSize(MetadataLimit.BYTES)
+                    .intercept(MetadataLimit.told(), ReaderFormat.told())
                     .build();
         } catch (SSLException e) {
             throw new IllegalStateException("cannot set up TLS", e);

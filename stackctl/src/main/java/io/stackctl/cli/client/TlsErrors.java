@@ -15,7 +15,7 @@ final class TlsErrors {
     /** Returns empty if the failure has another cause. */
     static Optional<ClusterException> of(Status status) {
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof ManagerTrust.NotOurs other) {
+            if (cause instanceof ManagerTrust.UntrustedServerException other) {
                 return Optional.of(new ClusterException(other.reason(), String.valueOf(other.getMessage())));
             }
             if (cause instanceof NotSslRecordException) {

@@ -7,7 +7,7 @@ import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.stackctl.cli.local.LocalChannel;
-import io.stackctl.wire.MetadataRoom;
+import io.stackctl.wire.MetadataLimit;
 import io.stackctl.wire.ReaderFormat;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -70,9 +70,9 @@ final class UnixConnection {
         return new LocalChannel(
                 host.socket(),
                 Limits.ANSWER_BYTES,
-                MetadataRoom.BYTES,
+                MetadataLimit.BYTES,
                 () -> open(host, thread),
-                MetadataRoom.told(),
+                MetadataLimit.told(),
                 ReaderFormat.told());
     }
 
@@ -91,8 +91,8 @@ final class UnixConnection {
                 .overrideAuthority("localhost")
                 .usePlaintext()
                 .maxInboundMessageSize(Limits.ANSWER_BYTES)
-                .maxInboundMetadataSize(MetadataRoom.BYTES)
-                .intercept(MetadataRoom.told(), ReaderFormat.told())
+                .maxInboundMetadataSize(MetadataLimit.BYTES)
+                .intercept(MetadataLimit.told(), ReaderFormat.told())
                 .build();
     }
 }

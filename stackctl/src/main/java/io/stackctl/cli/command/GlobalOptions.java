@@ -41,7 +41,7 @@ public final class GlobalOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "WHEN",
             description = "When to color output: auto, always or never (default: auto)")
-    ColourChoice colour = ColourChoice.AUTO;
+    ColorChoice colour = ColorChoice.AUTO;
 
     @Option(
             names = "--stale",

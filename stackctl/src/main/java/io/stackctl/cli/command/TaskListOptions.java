@@ -4,7 +4,7 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Responses;
 import io.stackctl.cli.client.ServiceState;
-import io.stackctl.cli.listing.NodesBehind;
+import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
@@ -57,7 +57,7 @@ public final class TaskListOptions {
             if (output instanceof Output.Table(var template) && template.isEmpty() && !quiet.quiet) {
                 TaskRows.warnings(tasks, exact, options)
                         .forEach(warning -> context.tell("WARNING: " + warning.names() + ": " + warning.text()));
-                NodesBehind.warnings(tasks.nodes()).forEach(context::tell);
+                OutOfSyncNodes.warnings(tasks.nodes()).forEach(context::tell);
                 HeldUpdates.notes(tasks.services()).forEach(context::tell);
                 NextRuns.notes(tasks.services(), context.clock().instant()).forEach(context::tell);
             }

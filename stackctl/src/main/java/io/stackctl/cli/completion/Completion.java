@@ -45,11 +45,11 @@ public final class Completion {
     public static List<Candidate> of(
             CommandLine line, List<String> before, String typed, Function<String, List<String>> names) {
         var completion = new Completion(typed, names);
-        completion.find(Place.behind(before, line));
+        completion.find(CursorContext.behind(before, line));
         return List.copyOf(completion.found);
     }
 
-    private void find(Place place) {
+    private void find(CursorContext place) {
         int equals = typed.startsWith("--") ? typed.indexOf('=') : -1;
         if (place.waiting().isPresent()) {
             values(place.waiting().get(), "");

@@ -1,6 +1,6 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.cli.client.LibrariesAhead;
+import io.stackctl.cli.client.ClassPreloading;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
@@ -27,7 +27,7 @@ public final class ConfigCommand implements Callable<Integer> {
     private final ComposeFileOption compose = new ComposeFileOption();
 
     @Mixin
-    private final ReadingOption reading = new ReadingOption();
+    private final CompatOption reading = new CompatOption();
 
     @Option(names = "--skip-interpolation", description = "Skip interpolation and output only merged config")
     private boolean skipInterpolation;
@@ -36,14 +36,14 @@ public final class ConfigCommand implements Callable<Integer> {
         this.context = context;
     }
 
-    /** Used by {@code PlainLine}, for which reflective method calls are faster than field access. */
+    /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
     ComposeFileOption compose() {
         return compose;
     }
 
     @Override
     public Integer call() throws CommandException {
-        LibrariesAhead.loadForFiles();
+        ClassPreloading.loadForFiles();
         var file = new ComposeInput(context, compose, reading.chosen()).forDisplay(!skipInterpolation);
         boolean replaced = !skipInterpolation && reading.chosen() == Reading.OURS;
         context.print(replaced ? ConfigPrinter.printReplaced(file) : ConfigPrinter.print(file));

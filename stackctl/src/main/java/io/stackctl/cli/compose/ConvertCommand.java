@@ -32,7 +32,7 @@ public final class ConvertCommand implements Callable<Integer> {
     private final ComposeFileOption compose = new ComposeFileOption();
 
     @Mixin
-    private final ReadingOption reading = new ReadingOption();
+    private final CompatOption reading = new CompatOption();
 
     public ConvertCommand(CommandContext context) {
         this.context = context;

@@ -1,6 +1,6 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.cli.ci.Place;
+import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.ci.WorkflowCommands;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.diagnostic.Diagnostic;
@@ -24,7 +24,7 @@ final class DiagnosticAnnotations {
                         + diagnostic.label().map(label -> ": " + label).orElse(""));
     }
 
-    static Place place(Span span) {
-        return new Place(span.source().name(), span.line(), span.column());
+    static SourceLocation place(Span span) {
+        return new SourceLocation(span.source().name(), span.line(), span.column());
     }
 }

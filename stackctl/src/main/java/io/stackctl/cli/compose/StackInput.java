@@ -1,6 +1,6 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.cli.ci.Place;
+import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Requests.ResolveImage;
 import io.stackctl.cli.command.CommandContext;
@@ -35,10 +35,10 @@ public final class StackInput {
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to the nodes")
     private boolean registryAuth;
 
-    private final SortedMap<String, Place> places = new TreeMap<>();
+    private final SortedMap<String, SourceLocation> places = new TreeMap<>();
     private final List<String> nowHonoured = new ArrayList<>();
 
-    /** Used by {@code PlainLine}, for which reflective method calls are faster than field access. */
+    /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
     ComposeFileOption compose() {
         return compose;
     }
@@ -49,7 +49,7 @@ public final class StackInput {
     }
 
     public Requests.Deploy question(
-            CommandContext context, String stack, boolean allowPending, String message, Requests.Conduct conduct)
+            CommandContext context, String stack, boolean allowPending, String message, Requests.DeploySettings conduct)
             throws CommandException, InterruptedException {
         StackNames.check(stack);
         var resolve = resolveImage();
@@ -74,7 +74,7 @@ public final class StackInput {
     }
 
     /** Returns each service's location in the files, by short name. Available once the files have been read. */
-    public SortedMap<String, Place> places() {
+    public SortedMap<String, SourceLocation> places() {
         return places;
     }
 

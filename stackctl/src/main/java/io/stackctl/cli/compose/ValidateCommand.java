@@ -35,7 +35,7 @@ public final class ValidateCommand implements Callable<Integer> {
     private final ComposeFileOption compose = new ComposeFileOption();
 
     @Mixin
-    private final ReadingOption reading = new ReadingOption();
+    private final CompatOption reading = new CompatOption();
 
     @Option(names = "--strict", description = "Treat warnings as errors")
     private boolean strict;

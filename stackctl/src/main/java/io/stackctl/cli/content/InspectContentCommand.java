@@ -3,7 +3,7 @@ package io.stackctl.cli.content;
 import io.stackctl.cli.client.ContentKind;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.Completed;
+import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.InspectOptions;
 import io.stackctl.cli.listing.ContentDetails;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 /** {@code stackctl secret inspect} and {@code stackctl config inspect}. */
-public final class InspectContentCommand implements Callable<Integer>, Completed {
+public final class InspectContentCommand implements Callable<Integer>, SpecCustomizer {
     private final CommandContext context;
     private final ContentKind kind;
 

@@ -2,9 +2,9 @@ package io.stackctl.cli.content;
 
 import io.stackctl.cli.client.ContentKind;
 import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.Completed;
+import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.command.ExitCode;
-import io.stackctl.cli.command.RemovedNames;
+import io.stackctl.cli.command.RemovalOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 /** {@code stackctl secret rm} and {@code stackctl config rm}. Each object is removed independently. */
-public final class RemoveContentsCommand implements Callable<Integer>, Completed {
+public final class RemoveContentsCommand implements Callable<Integer>, SpecCustomizer {
     private final CommandContext context;
     private final ContentKind kind;
 
@@ -32,7 +32,7 @@ public final class RemoveContentsCommand implements Callable<Integer>, Completed
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            RemovedNames.tell(context, client.remove(kind, names));
+            RemovalOutput.tell(context, client.remove(kind, names));
         }
         return ExitCode.SUCCESS.number();
     }

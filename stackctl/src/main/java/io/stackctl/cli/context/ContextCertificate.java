@@ -91,8 +91,8 @@ public final class ContextCertificate {
         }
     }
 
-    static CertificateClient.Wish wish(CommandContext context, String name, Duration life) {
-        return new CertificateClient.Wish(name(context, name), life);
+    static CertificateClient.CertificateRequest wish(CommandContext context, String name, Duration life) {
+        return new CertificateClient.CertificateRequest(name(context, name), life);
     }
 
     private static String name(CommandContext context, String name) {

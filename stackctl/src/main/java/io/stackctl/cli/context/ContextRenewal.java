@@ -41,14 +41,14 @@ public final class ContextRenewal {
     }
 
     /** A context and the certificate to request for it. */
-    public record Outliving(NamedContext named, CertificateClient.Wish wish) {}
+    public record PendingRenewal(NamedContext named, CertificateClient.CertificateRequest wish) {}
 
     /**
      * Prepares a replacement for the active context's certificate, which a root CA rotation will invalidate. The
      * replacement expires at the same time. Empty if the CLI uses no certificate, or one that does not belong to a
      * context.
      */
-    public Optional<Outliving> outliving() throws CommandException, ClusterException {
+    public Optional<PendingRenewal> outliving() throws CommandException, ClusterException {
         var name = context.globals().certificate.isEmpty() ? context.named() : Optional.<String>empty();
         if (name.isEmpty()) {
             return Optional.empty();
@@ -59,14 +59,14 @@ public final class ContextRenewal {
         }
         var until = ClientCertificate.read(tcp.certificate().get()).expires();
         var life = Duration.between(context.clock().instant(), until);
-        return Optional.of(new Outliving(named, ContextCertificate.wish(context, named.name(), life)));
+        return Optional.of(new PendingRenewal(named, ContextCertificate.wish(context, named.name(), life)));
     }
 
     /**
      * Saves the certificate issued with the rotation. If the daemon is too old to issue one that way, requests it
      * separately, and returns false if that is too late.
      */
-    public boolean outlive(Outliving context, Optional<CertificateClient.Issued> issued)
+    public boolean outlive(PendingRenewal context, Optional<CertificateClient.Issued> issued)
             throws CommandException, InterruptedException {
         var named = context.named();
         try {

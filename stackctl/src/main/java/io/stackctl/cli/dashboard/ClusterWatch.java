@@ -87,7 +87,7 @@ final class ClusterWatch implements AutoCloseable {
                     if (next.compareTo(known) > 0) {
                         asked = System.nanoTime();
                         var leader = client.nodes().leader();
-                        publish(ClusterPicture.json(
+                        publish(ClusterSnapshot.json(
                                 client.tasks(Optional.empty(), List.of()), leader, clock.instant()));
                         known = next;
                     }

@@ -38,7 +38,7 @@ public final class DashboardServer implements AutoCloseable {
             "icon.svg", new Asset("icon.svg", "image/svg+xml"));
 
     private final HttpServer server;
-    private final Guard guard;
+    private final RequestGuard guard;
     private final ClusterClient client;
     private final InstantSource clock;
     private final CommandLines commands;
@@ -58,7 +58,7 @@ public final class DashboardServer implements AutoCloseable {
 
     private DashboardServer(HttpServer server, ClusterClient client, InstantSource clock, CommandLines commands) {
         this.server = server;
-        this.guard = Guard.at(server.getAddress().getPort());
+        this.guard = RequestGuard.at(server.getAddress().getPort());
         this.client = client;
         this.clock = clock;
         this.commands = commands;
@@ -213,7 +213,7 @@ public final class DashboardServer implements AutoCloseable {
     }
 
     private void order(HttpExchange call, Map<String, String> asked) throws IOException {
-        var line = Order.commandLine(asked);
+        var line = DashboardAction.commandLine(asked);
         if (!guard.mayChange(call) || line.isEmpty()) {
             boolean scaling = guard.mayChange(call) && "scale".equals(asked.get("what"));
             var text = scaling ? "Enter a number of replicas.\n" : "Invalid request.\n";

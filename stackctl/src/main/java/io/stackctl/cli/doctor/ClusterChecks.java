@@ -1,7 +1,7 @@
 package io.stackctl.cli.doctor;
 
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.listing.NodesBehind;
+import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import java.io.IOException;
@@ -116,7 +116,7 @@ public final class ClusterChecks {
                 .filter(node -> Lag.of(node) != Lag.NONE)
                 .map(node -> Finding.fail(
                         "node " + name(node),
-                        NodesBehind.explain(node),
+                        OutOfSyncNodes.explain(node),
                         node.description().syncError().isEmpty()
                                 ? "the node reported no cause; check its daemon's log for nftables, Docker Engine or disk errors"
                                 : "fix the cause on that node; its daemon retries automatically"))

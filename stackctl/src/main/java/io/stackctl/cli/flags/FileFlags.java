@@ -12,9 +12,9 @@ final class FileFlags {
 
     private FileFlags() {}
 
-    static List<Pair> pairs() {
+    static List<ListSetting> pairs() {
         return List.of(
-                new Pair(
+                new ListSetting(
                         "mount",
                         "MOUNT",
                         "filesystem mounts",
@@ -28,8 +28,8 @@ final class FileFlags {
                 files("config", draft -> draft.container.configs));
     }
 
-    private static Pair files(String kind, Function<ServiceDraft, List<FileReference>> list) {
-        return new Pair(
+    private static ListSetting files(String kind, Function<ServiceDraft, List<FileReference>> list) {
+        return new ListSetting(
                 kind,
                 kind.toUpperCase(java.util.Locale.ROOT),
                 kind + "s exposed to the service",

@@ -8,12 +8,12 @@ import java.util.function.Function;
 final class NamingFlags {
     private NamingFlags() {}
 
-    static List<Pair> pairs() {
+    static List<ListSetting> pairs() {
         return List.of(
                 texts("dns", "ADDRESS", "custom DNS servers", draft -> draft.container.naming.servers),
                 texts("dns-option", "OPTION", "DNS options", draft -> draft.container.naming.options),
                 texts("dns-search", "DOMAIN", "custom DNS search domains", draft -> draft.container.naming.search),
-                new Pair(
+                new ListSetting(
                         "host",
                         "NAME:ADDRESS",
                         "custom host-to-IP mappings",
@@ -28,8 +28,8 @@ final class NamingFlags {
                                 host.name().equals(value) || (host.name() + ":" + host.address()).equals(value))));
     }
 
-    private static Pair texts(String name, String label, String what, Function<ServiceDraft, List<String>> list) {
-        return new Pair(
+    private static ListSetting texts(String name, String label, String what, Function<ServiceDraft, List<String>> list) {
+        return new ListSetting(
                 name,
                 label,
                 what,

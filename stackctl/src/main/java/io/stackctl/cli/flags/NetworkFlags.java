@@ -33,9 +33,9 @@ final class NetworkFlags {
                         (draft, value) -> draft.endpointMode = Values.word(value, List.of(EndpointMode.values()))));
     }
 
-    static List<Pair> pairs() {
+    static List<ListSetting> pairs() {
         return List.of(
-                new Pair(
+                new ListSetting(
                         "network",
                         "NETWORK",
                         "network attachments",
@@ -48,7 +48,7 @@ final class NetworkFlags {
                         },
                         "NETWORK",
                         (draft, name) -> draft.networks.remove(name)).withExample("backend or name=backend,alias=api"),
-                new Pair(
+                new ListSetting(
                         "publish",
                         "-p",
                         "PORT",

@@ -8,9 +8,9 @@ import java.util.List;
 final class PlacementFlags {
     private PlacementFlags() {}
 
-    static List<Pair> pairs() {
+    static List<ListSetting> pairs() {
         return List.of(
-                new Pair(
+                new ListSetting(
                         "constraint",
                         "CONSTRAINT",
                         "placement constraints",
@@ -23,7 +23,7 @@ final class PlacementFlags {
                         },
                         "CONSTRAINT",
                         (draft, value) -> draft.constraints.remove(constraint(value))).withExample("node.labels.zone==a"),
-                new Pair(
+                new ListSetting(
                         "placement-pref",
                         "PREFERENCE",
                         "placement preferences",

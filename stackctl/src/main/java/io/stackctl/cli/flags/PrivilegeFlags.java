@@ -45,9 +45,9 @@ final class PrivilegeFlags {
                 }));
     }
 
-    static List<Pair> pairs() {
+    static List<ListSetting> pairs() {
         return List.of(
-                new Pair(
+                new ListSetting(
                         "sysctl",
                         "KEY=VALUE",
                         "sysctl options",
@@ -57,7 +57,7 @@ final class PrivilegeFlags {
                         },
                         "KEY",
                         (draft, key) -> draft.container.privileges.sysctls.remove(key)),
-                new Pair(
+                new ListSetting(
                         "ulimit",
                         "NAME=SOFT[:HARD]",
                         "ulimit options",

@@ -85,9 +85,9 @@ final class ProcessFlags {
                 }));
     }
 
-    static List<Pair> pairs() {
+    static List<ListSetting> pairs() {
         return List.of(
-                new Pair(
+                new ListSetting(
                         "env",
                         "-e",
                         "NAME=VALUE",
@@ -97,7 +97,7 @@ final class ProcessFlags {
                         (draft, name) -> draft.container.environment.remove(name)),
                 labels("label", "-l", "service labels", draft -> draft.labels),
                 labels("container-label", "", "container labels", draft -> draft.container.labels),
-                new Pair(
+                new ListSetting(
                         "group",
                         "GROUP",
                         "supplementary user groups of the container",
@@ -115,8 +115,8 @@ final class ProcessFlags {
         SortedMap<String, String> of(ServiceDraft draft);
     }
 
-    private static Pair labels(String name, String shortName, String what, Labels labels) {
-        return new Pair(
+    private static ListSetting labels(String name, String shortName, String what, Labels labels) {
+        return new ListSetting(
                 name,
                 shortName,
                 "KEY=VALUE",

@@ -33,8 +33,8 @@ final class ResourceFlags {
                         (draft, value) -> draft.reservedMemory = Values.memory(value)));
     }
 
-    static List<Pair> pairs() {
-        return List.of(new Pair(
+    static List<ListSetting> pairs() {
+        return List.of(new ListSetting(
                 "generic-resource",
                 "KIND=N",
                 "user-defined resources",

@@ -16,7 +16,7 @@ public final class ServiceFlags {
         var flags = new ArrayList<Flag>(ProcessFlags.ofCreate());
         flags.add(SizeFlags.mode());
         flags.addAll(common());
-        pairs().map(Pair::create).forEach(flags::add);
+        pairs().map(ListSetting::create).forEach(flags::add);
         return flags;
     }
 
@@ -24,7 +24,7 @@ public final class ServiceFlags {
     public static List<Flag> ofUpdate() {
         var flags = new ArrayList<Flag>(ProcessFlags.ofUpdate());
         flags.addAll(common());
-        pairs().map(Pair::update).forEach(flags::addAll);
+        pairs().map(ListSetting::update).forEach(flags::addAll);
         return flags;
     }
 
@@ -43,7 +43,7 @@ public final class ServiceFlags {
                 .toList();
     }
 
-    private static Stream<Pair> pairs() {
+    private static Stream<ListSetting> pairs() {
         return Stream.of(
                         ProcessFlags.pairs(),
                         NamingFlags.pairs(),

@@ -49,7 +49,7 @@ public final class NodeDetails {
                 .append('\n');
         if (!node.status().message().isEmpty()) {
             text.append(" Message:              \t")
-                    .append(NodesBehind.statusMessage(node))
+                    .append(OutOfSyncNodes.statusMessage(node))
                     .append('\n');
         }
         text.append(" Availability:         \t")

@@ -210,7 +210,7 @@ public final class TaskRows {
 
     private List<String> warnings(Named named) {
         var all = new ArrayList<>(named.task().status().warnings());
-        DataLeft.by(named.task(), spec(named), named.service().tasks(), this::hostname)
+        StrandedVolumes.by(named.task(), spec(named), named.service().tasks(), this::hostname)
                 .ifPresent(all::add);
         return all;
     }

@@ -30,7 +30,7 @@ final class Exchange {
     private static final int REFUSED_STREAM = 7;
 
     private final FrameSocket socket;
-    private final Answer answer;
+    private final LocalResponse answer;
 
     // The send windows, in bytes: for the connection, for this stream, and the initial value for a stream.
     private long connectionWindow = FIRST_WINDOW;
@@ -42,7 +42,7 @@ final class Exchange {
 
     private int taken;
 
-    Exchange(FrameSocket socket, Answer answer, int window) {
+    Exchange(FrameSocket socket, LocalResponse answer, int window) {
         this.window = window;
         this.socket = socket;
         this.answer = answer;
@@ -63,7 +63,7 @@ final class Exchange {
         put(out, FrameSocket.WINDOW_UPDATE, 0, 0, number(Integer.MAX_VALUE - FIRST_WINDOW));
         putHeaders(out, headers);
 
-        var data = ByteBuffer.allocate(Answer.PREFIX_BYTES + question.length)
+        var data = ByteBuffer.allocate(LocalResponse.PREFIX_BYTES + question.length)
                 .put((byte) 0)
                 .putInt(question.length)
                 .put(question)

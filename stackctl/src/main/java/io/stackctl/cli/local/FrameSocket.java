@@ -32,7 +32,7 @@ final class FrameSocket implements AutoCloseable {
     private final SocketChannel socket;
     private final Selector selector;
     private final SelectionKey key;
-    private final Patience patience;
+    private final TimeBudget patience;
     private final ByteBuffer received = ByteBuffer.allocate(64 << 10).flip();
 
     /** @param stream 0 for the connection itself */
@@ -43,19 +43,19 @@ final class FrameSocket implements AutoCloseable {
     }
 
     /** Supplies the time that a call may still wait. */
-    interface Patience {
+    interface TimeBudget {
         /** Returns the remaining time in nanoseconds, or throws if the call has ended. */
         long left() throws CallEndedException;
     }
 
-    private FrameSocket(SocketChannel socket, Selector selector, SelectionKey key, Patience patience) {
+    private FrameSocket(SocketChannel socket, Selector selector, SelectionKey key, TimeBudget patience) {
         this.socket = socket;
         this.selector = selector;
         this.key = key;
         this.patience = patience;
     }
 
-    static FrameSocket open(Path path, Patience patience) throws IOException {
+    static FrameSocket open(Path path, TimeBudget patience) throws IOException {
         var socket = SocketChannel.open(UnixDomainSocketAddress.of(path));
         try {
             socket.configureBlocking(false);

@@ -116,13 +116,13 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
     }
 
     private void make(Listener<R> told, Executor executor) {
-        var answer = new Answer(channel.answerBytes, channel.metadataBytes, arrived::add);
+        var answer = new LocalResponse(channel.answerBytes, channel.metadataBytes, arrived::add);
         var status = status(answer, told, executor);
         executor.execute(() -> told.onClose(status, answer.trailers()));
     }
 
     /** Returns the call's status after all received messages have been delivered. */
-    private Status status(Answer answer, Listener<R> told, Executor executor) {
+    private Status status(LocalResponse answer, Listener<R> told, Executor executor) {
         try {
             var status = received(answer, told, executor);
             while (!arrived.isEmpty()) {
@@ -140,7 +140,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         }
     }
 
-    private Status received(Answer answer, Listener<R> told, Executor executor) throws CallEndedException {
+    private Status received(LocalResponse answer, Listener<R> told, Executor executor) throws CallEndedException {
         try (var open = FrameSocket.open(channel.socket, this::left)) {
             connection = Optional.of(open);
             var exchange = new Exchange(open, answer, single ? Integer.MAX_VALUE : STREAM_WINDOW);
@@ -163,7 +163,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
     }
 
     /** Delivers the received headers, and as many messages as the listener has requested. */
-    private void tell(Answer answer, Listener<R> told, Executor executor) {
+    private void tell(LocalResponse answer, Listener<R> told, Executor executor) {
         if (!headersTold && answer.headers().isPresent()) {
             headersTold = true;
             var headers = answer.headers().get();

@@ -6,7 +6,7 @@ import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FileErrors;
-import io.stackctl.cli.command.FreshFile;
+import io.stackctl.cli.command.AtomicNewFile;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cli.stack.PlanPrinter;
 import io.stackctl.cli.wait.WaitOptions;
@@ -58,7 +58,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Option(
             names = {"-o", "--output"},
-            paramLabel = "DIRECTORY",
+            paramLabel = "DIR",
             description = "Directory in which to write STACK.yml for each stack (default: current directory)")
     private String folder = ".";
 
@@ -93,7 +93,7 @@ public final class ImportCommand implements Callable<Integer> {
             throw CommandException.error("--detach is not supported: import must wait for the new stack to run before it can finish");
         }
         try (var client = context.connect()) {
-            var old = OldSwarm.read(new DockerTool(swarm, context.environment()));
+            var old = OldSwarm.read(new DockerCli(swarm, context.environment()));
             if (old.cluster().equals(client.status().clusterId())) {
                 throw CommandException.error(swarm + " is this cluster's own Docker API socket: specify the Docker Engine's socket, such as " + "unix:///var/run/docker.sock");
             }
@@ -133,7 +133,7 @@ public final class ImportCommand implements Callable<Integer> {
                         stack + ": already migrated; remove its stopped copy from the old swarm with: docker stack rm " + stack);
                 return ExitCode.SUCCESS;
             }
-            var imported = StackReader.read(old, stack, Present.in(client));
+            var imported = StackReader.read(old, stack, ExistingObjects.in(client));
             write(imported.spec());
             imported.notes().forEach(context::tell);
             if (!deploy) {
@@ -144,7 +144,7 @@ public final class ImportCommand implements Callable<Integer> {
                 throw CommandException.error("stack " + stack + " already exists in this cluster and would be replaced: remove it first (stackctl rm " + stack + "), or list only the stacks to import");
             }
             var specs = imported.spec().services();
-            return new StackMove(context, client, old, stack, wait).run(imported, logins(specs), images(specs));
+            return new StackMigration(context, client, old, stack, wait).run(imported, logins(specs), images(specs));
         } catch (CommandException refused) {
             context.tell(String.valueOf(refused.getMessage()));
             return refused.code();
@@ -159,7 +159,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private ExitCode back(ClusterClient client, OldSwarm old, String stack)
             throws CommandException, ClusterException, InterruptedException {
-        new StackMove(context, client, old, stack, wait).back();
+        new StackMigration(context, client, old, stack, wait).back();
         context.printLine(stack + " is running in the old swarm again");
         return ExitCode.SUCCESS;
     }
@@ -199,7 +199,7 @@ public final class ImportCommand implements Callable<Integer> {
                 return;
             }
             Files.createDirectories(file.toAbsolutePath().getParent());
-            try (var fresh = FreshFile.at(file)) {
+            try (var fresh = AtomicNewFile.at(file)) {
                 fresh.output().write(text);
                 fresh.keep();
             }

@@ -18,7 +18,7 @@ final class OldServices {
     private static final List<String> ALIVE =
             List.of("New", "Allocated", "Pending", "Assigned", "Accepted", "Preparing", "Ready", "Starting", "Running");
 
-    private final DockerTool docker;
+    private final DockerCli docker;
     private final List<JsonNode> services;
 
     OldServices(OldSwarm swarm, String stack) {

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  * @param networks the networks by ID; secrets and configs are keyed the same way
  */
 record OldSwarm(
-        DockerTool docker,
+        DockerCli docker,
         String cluster,
         String node,
         SortedMap<String, String> hostnames,
@@ -31,7 +31,7 @@ record OldSwarm(
         SortedMap<String, JsonNode> secrets,
         SortedMap<String, JsonNode> configs) {
 
-    static OldSwarm read(DockerTool docker) throws CommandException, InterruptedException {
+    static OldSwarm read(DockerCli docker) throws CommandException, InterruptedException {
         var swarm = docker.json("info", "--format", "{{json .Swarm}}");
         if (!swarm.path("ControlAvailable").asBoolean(false)) {
             throw CommandException.error("--from-swarm must point to a Docker swarm manager, but this engine is not a manager (swarm state: " + swarm.path("LocalNodeState").asString("inactive") + ")");
@@ -56,7 +56,7 @@ record OldSwarm(
 
     /** Adds the engines' predefined networks, which services reference by ID but which are not listed. */
     private static void addPredefined(
-            DockerTool docker, Collection<JsonNode> services, SortedMap<String, JsonNode> networks)
+            DockerCli docker, Collection<JsonNode> services, SortedMap<String, JsonNode> networks)
             throws CommandException, InterruptedException {
         for (var service : services) {
             for (var network : service.path("Spec").path("TaskTemplate").path("Networks")) {

@@ -9,7 +9,7 @@ import io.stackctl.spec.NewService;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.engine.KnownNames;
-import io.stackctl.wire.engine.Part;
+import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
 import io.stackctl.wire.engine.SpecReader;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class ServiceImport {
                 // The platforms come from the image and are looked up again.
                 placement.remove("Platforms");
             }
-            var spec = new SpecReader(NewService.of(name, "none"), known()).read(new Part("ServiceSpec", json));
+            var spec = new SpecReader(NewService.of(name, "none"), known()).read(new RequestObject("ServiceSpec", json));
             if (spec.mode() instanceof Mode.ReplicatedJob || spec.mode() instanceof Mode.GlobalJob) {
                 notes.add("service " + name + " is a job and will run again in this cluster");
             }

@@ -11,7 +11,7 @@ import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.engine.NetworkReader;
-import io.stackctl.wire.engine.Part;
+import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -36,20 +36,20 @@ final class StackReader {
 
     private final OldSwarm swarm;
     private final String stack;
-    private final Present present;
+    private final ExistingObjects present;
     private final SortedMap<String, Requests.Content> configs = new TreeMap<>();
     private final SortedMap<String, String> secrets = new TreeMap<>();
     private final TreeSet<String> shared = new TreeSet<>();
     private final List<NetworkSpec> sharedNetworks = new ArrayList<>();
 
-    private StackReader(OldSwarm swarm, String stack, Present present) {
+    private StackReader(OldSwarm swarm, String stack, ExistingObjects present) {
         this.swarm = swarm;
         this.stack = stack;
         this.present = present;
     }
 
     /** Reads a stack. {@code present} lists the objects that the cluster already has. */
-    static ImportedStack read(OldSwarm swarm, String stack, Present present)
+    static ImportedStack read(OldSwarm swarm, String stack, ExistingObjects present)
             throws CommandException, InterruptedException {
         return new StackReader(swarm, stack, present).read();
     }
@@ -121,7 +121,7 @@ final class StackReader {
         try {
             var body = (ObjectNode) network.deepCopy();
             body.remove("IPAM");
-            return NetworkReader.read(new Part("network", body));
+            return NetworkReader.read(new RequestObject("network", body));
         } catch (SpecException refused) {
             throw CommandException.error(
                     "stack " + stack + ": network " + OldSwarm.name(network) + ": " + refused.getMessage());

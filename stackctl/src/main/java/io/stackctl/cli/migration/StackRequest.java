@@ -48,7 +48,7 @@ final class StackRequest {
                 Optional.empty(),
                 logins,
                 // The old swarm may release its ports some time after it reports its tasks as stopped.
-                new Requests.Conduct("", Optional.empty(), 0, Optional.empty(), true));
+                new Requests.DeploySettings("", Optional.empty(), 0, Optional.empty(), true));
     }
 
     /**

@@ -1,5 +1,5 @@
 /**
- * Migrates stacks from a Docker swarm to the cluster. {@code ImportCommand} defines the command, and {@code StackMove}
+ * Migrates stacks from a Docker swarm to the cluster. {@code ImportCommand} defines the command, and {@code StackMigration}
  * migrates one stack.
  */
 @NullMarked

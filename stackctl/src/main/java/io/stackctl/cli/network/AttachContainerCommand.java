@@ -2,7 +2,7 @@ package io.stackctl.cli.network;
 
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.Completed;
+import io.stackctl.cli.command.SpecCustomizer;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,26 +21,26 @@ import picocli.CommandLine.Parameters;
             "  stackctl service update --network-add traefik-public shop_web",
             "  stackctl service update --network-rm traefik-public shop_web"
         })
-public final class AttachContainerCommand implements Callable<Integer>, Completed {
+public final class AttachContainerCommand implements Callable<Integer>, SpecCustomizer {
     private static final String[] WITH_VALUE = {
         "--alias", "--driver-opt", "--gw-priority", "--ip", "--ip6", "--link", "--link-local-ip"
     };
 
     /** Connect or disconnect. */
-    public enum Way {
+    public enum ConnectAction {
         IN("connect", "--network-add"),
         OUT("disconnect", "--network-rm");
 
         private final String word;
         private final String flag;
 
-        Way(String word, String flag) {
+        ConnectAction(String word, String flag) {
             this.word = word;
             this.flag = flag;
         }
     }
 
-    private final Way way;
+    private final ConnectAction way;
 
     @Parameters(index = "0", paramLabel = "NETWORK", description = "Name of the network")
     private String network = "";
@@ -48,7 +48,7 @@ public final class AttachContainerCommand implements Callable<Integer>, Complete
     @Parameters(index = "1", paramLabel = "CONTAINER", description = "Name or ID of the container")
     private String container = "";
 
-    public AttachContainerCommand(CommandContext context, Way way) {
+    public AttachContainerCommand(CommandContext context, ConnectAction way) {
         this.way = way;
     }
 

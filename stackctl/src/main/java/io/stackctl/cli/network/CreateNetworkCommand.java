@@ -76,7 +76,7 @@ public final class CreateNetworkCommand implements Callable<Integer> {
     private List<String> options = new ArrayList<>();
 
     @Mixin
-    private final NetworkRefusals refusals = new NetworkRefusals();
+    private final UnsupportedNetworkOptions refusals = new UnsupportedNetworkOptions();
 
     public CreateNetworkCommand(CommandContext context) {
         this.context = context;

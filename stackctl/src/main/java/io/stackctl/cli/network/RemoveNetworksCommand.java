@@ -2,7 +2,7 @@ package io.stackctl.cli.network;
 
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
-import io.stackctl.cli.command.RemovedNames;
+import io.stackctl.cli.command.RemovalOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -38,7 +38,7 @@ public final class RemoveNetworksCommand implements Callable<Integer> {
                 there.removeAll(client.networks().inspect(names).notFound());
             }
             if (!there.isEmpty()) {
-                RemovedNames.tell(context, client.networks().remove(there));
+                RemovalOutput.tell(context, client.networks().remove(there));
             }
         }
         return ExitCode.SUCCESS.number();

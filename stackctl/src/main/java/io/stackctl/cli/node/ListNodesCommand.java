@@ -5,7 +5,7 @@ import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FilterOption;
 import io.stackctl.cli.command.ListOptions;
 import io.stackctl.cli.listing.NodeRows;
-import io.stackctl.cli.listing.NodesBehind;
+import io.stackctl.cli.listing.OutOfSyncNodes;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +34,7 @@ public final class ListNodesCommand implements Callable<Integer> {
         var listing = list.listing(NodeRows.LAYOUT);
         try (var client = context.connect()) {
             var nodes = client.nodes();
-            NodesBehind.warnings(nodes.nodes()).forEach(context::tell);
+            OutOfSyncNodes.warnings(nodes.nodes()).forEach(context::tell);
             context.print(listing.print(NodeRows.of(nodes, filters)));
         }
         return ExitCode.SUCCESS.number();

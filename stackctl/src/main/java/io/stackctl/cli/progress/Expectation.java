@@ -55,6 +55,6 @@ public record Expectation(
     public static String unchanged(List<String> unchecked) {
         return unchecked.isEmpty()
                 ? "nothing to change"
-                : "no known changes: could not check the image of " + Words.some(unchecked);
+                : "no known changes: could not check the image of " + TaskDescriptions.some(unchecked);
     }
 }

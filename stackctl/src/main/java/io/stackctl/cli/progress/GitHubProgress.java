@@ -1,6 +1,6 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.ci.Place;
+import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.ci.WorkflowCommands;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,11 +16,11 @@ final class GitHubProgress implements ProgressPrinter {
     private final ProgressPrinter look;
     private final WorkflowCommands commands;
     private final String subject;
-    private final SortedMap<String, Place> places;
+    private final SortedMap<String, SourceLocation> places;
     private boolean open;
 
     /** {@code places} holds each service's location in the compose files. */
-    GitHubProgress(ProgressPrinter look, WorkflowCommands commands, String subject, SortedMap<String, Place> places) {
+    GitHubProgress(ProgressPrinter look, WorkflowCommands commands, String subject, SortedMap<String, SourceLocation> places) {
         this.look = look;
         this.commands = commands;
         this.subject = subject;

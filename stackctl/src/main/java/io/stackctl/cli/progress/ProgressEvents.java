@@ -66,19 +66,19 @@ public final class ProgressEvents {
         String name = service.shortName();
         if (task.phase().failure() && earlier.map(Task::alive).orElse(true)) {
             found.add(ProgressEvent.failed(
-                    name, "FAILED " + label(task, after.nodes()) + ": " + Words.failure(task), task));
+                    name, "FAILED " + label(task, after.nodes()) + ": " + TaskDescriptions.failure(task), task));
         } else if (serves(task) && !earlier.map(ProgressEvents::serves).orElse(false)) {
-            String from = earlier.map(was -> Words.state(was, service) + " -> ").orElse("");
+            String from = earlier.map(was -> TaskDescriptions.state(was, service) + " -> ").orElse("");
             found.add(ProgressEvent.of(
                     name,
-                    label(task, after.nodes()) + "  " + from + Words.well(service) + took(task)
-                            + Words.complaint(task)
+                    label(task, after.nodes()) + "  " + from + TaskDescriptions.well(service) + took(task)
+                            + TaskDescriptions.complaint(task)
                                     .map(wrong -> ", but " + wrong)
                                     .orElse("")));
         } else if (task.phase() == Phase.COMPLETE && earlier.map(Task::alive).orElse(true)) {
             found.add(ProgressEvent.of(name, label(task, after.nodes()) + "  completed" + took(task)));
         } else if (newlyHeldUp(earlier, task)) {
-            String why = task.waiting().map(Words::oneLine).orElse("");
+            String why = task.waiting().map(TaskDescriptions::oneLine).orElse("");
             found.add(ProgressEvent.of(name, label(task, after.nodes()) + "  pending: " + why));
         }
     }
@@ -104,12 +104,12 @@ public final class ProgressEvents {
                         service.shortName(),
                         "rolling back"
                                 + rolling.why()
-                                        .map(why -> ": " + Words.oneLine(why))
+                                        .map(why -> ": " + TaskDescriptions.oneLine(why))
                                         .orElse("")));
             case Progress.Paused paused ->
-                found.add(ProgressEvent.of(service.shortName(), "paused: " + Words.oneLine(paused.why())));
+                found.add(ProgressEvent.of(service.shortName(), "paused: " + TaskDescriptions.oneLine(paused.why())));
             case Progress.RolledBack back ->
-                found.add(ProgressEvent.of(service.shortName(), "rolled back: " + Words.oneLine(back.why())));
+                found.add(ProgressEvent.of(service.shortName(), "rolled back: " + TaskDescriptions.oneLine(back.why())));
             case Progress.Rolling _, Progress.Settled _ -> {}
         }
     }
@@ -128,7 +128,7 @@ public final class ProgressEvents {
     }
 
     private static String label(Task task, List<Node> nodes) {
-        String node = task.node().map(id -> " " + Words.hostname(id, nodes)).orElse("");
+        String node = task.node().map(id -> " " + TaskDescriptions.hostname(id, nodes)).orElse("");
         return switch (task.slot()) {
             case Slot.Replica(int number) -> "task " + number + node;
             case Slot.OnNode _ -> "task" + node;

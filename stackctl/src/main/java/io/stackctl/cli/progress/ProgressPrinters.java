@@ -1,7 +1,7 @@
 package io.stackctl.cli.progress;
 
 import io.stackctl.cli.ci.JUnitReport;
-import io.stackctl.cli.ci.Place;
+import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.ci.WorkflowCommands;
 import java.io.PrintStream;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class ProgressPrinters {
 
     /** Wraps a printer for GitHub Actions. {@code places} holds the services' source locations by short name. */
     public static ProgressPrinter gitHub(
-            ProgressPrinter look, WorkflowCommands commands, String subject, SortedMap<String, Place> places) {
+            ProgressPrinter look, WorkflowCommands commands, String subject, SortedMap<String, SourceLocation> places) {
         return new GitHubProgress(look, commands, subject, places);
     }
 

@@ -82,15 +82,15 @@ final class ServiceViews {
         }
         return switch (service.service().progress()) {
             case Progress.Paused paused
-            when paused.asked() -> line(Mark.WAITING, HeldUpdates.state(service), Words.oneLine(paused.why()));
-            case Progress.Paused paused -> line(Mark.FAILED, "paused", Words.oneLine(paused.why()));
+            when paused.asked() -> line(Mark.WAITING, HeldUpdates.state(service), TaskDescriptions.oneLine(paused.why()));
+            case Progress.Paused paused -> line(Mark.FAILED, "paused", TaskDescriptions.oneLine(paused.why()));
             case Progress.RolledBack back -> rolledBack(back);
             case Progress.Rolling rolling
             when rolling.direction() == Progress.Direction.BACK ->
                 line(
                         Mark.MOVING,
                         "rolling back",
-                        rolling.why().map(Words::oneLine).orElseGet(this::missing));
+                        rolling.why().map(TaskDescriptions::oneLine).orElseGet(this::missing));
             case Progress.Rolling _, Progress.Settled _ -> done == wanted ? whole() : partly();
         };
     }
@@ -108,7 +108,7 @@ final class ServiceViews {
     private ServiceView rolledBack(Progress.RolledBack back) {
         return status.phase() == StackPhase.SETTLED && done == wanted
                 ? whole()
-                : line(Mark.FAILED, "rolled back", Words.oneLine(back.why()));
+                : line(Mark.FAILED, "rolled back", TaskDescriptions.oneLine(back.why()));
     }
 
     private ServiceView line(Mark mark, String state, String detail) {
@@ -133,7 +133,7 @@ final class ServiceViews {
                         .allMatch(task -> task.phase() == Phase.COMPLETE || task.rests(status.at()));
         return line(
                 Mark.DONE,
-                completed ? "completed" : Words.well(service),
+                completed ? "completed" : TaskDescriptions.well(service),
                 complaint().or(this::nextRun).orElseGet(this::changes));
     }
 
@@ -151,7 +151,7 @@ final class ServiceViews {
                 .flatMap(
                         slot -> slot
                                 .task()
-                                .flatMap(Words::complaint)
+                                .flatMap(TaskDescriptions::complaint)
                                 .map(wrong -> slot.label(status.nodes()) + ": " + wrong)
                                 .stream())
                 .findFirst();
@@ -194,17 +194,17 @@ final class ServiceViews {
         }
         Task task = slot.task().get();
         if (task.phase().failure()) {
-            return slot.label(status.nodes()) + ": " + Words.failure(task);
+            return slot.label(status.nodes()) + ": " + TaskDescriptions.failure(task);
         }
         if (slot.stage() == SlotView.Stage.DONE) {
             return slot.label(status.nodes()) + ": to be replaced";
         }
         var reasons = new ArrayList<String>();
-        slot.failure().map(Words::failure).ifPresent(reasons::add);
-        Optional.of(Words.waiting(task, status.at()))
+        slot.failure().map(TaskDescriptions::failure).ifPresent(reasons::add);
+        Optional.of(TaskDescriptions.waiting(task, status.at()))
                 .filter(why -> !why.isEmpty())
                 .ifPresent(reasons::add);
-        return slot.label(status.nodes()) + ": " + Words.state(task, service)
+        return slot.label(status.nodes()) + ": " + TaskDescriptions.state(task, service)
                 + (reasons.isEmpty() ? "" : " (" + String.join("; ", reasons) + ")");
     }
 

@@ -97,11 +97,11 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
 
     /** Returns a label such as {@code task 3}, or {@code task on node-b} for a global service. */
     String label(List<Node> nodes) {
-        Optional<String> node = task.flatMap(Task::node).map(id -> Words.hostname(id, nodes));
+        Optional<String> node = task.flatMap(Task::node).map(id -> TaskDescriptions.hostname(id, nodes));
         return switch (slot) {
             case Slot.Replica(int number) ->
                 "task " + number + node.map(name -> " on " + name).orElse("");
-            case Slot.OnNode(NodeId id) -> "task on " + Words.hostname(id, nodes);
+            case Slot.OnNode(NodeId id) -> "task on " + TaskDescriptions.hostname(id, nodes);
         };
     }
 }

@@ -41,7 +41,7 @@ public sealed interface Verdict {
                 // A rollback that predates this deploy, or that was requested, is the intended state.
                 !newer && (expected.back() || !expected.changed())
                         ? settled(status)
-                        : new RolledBack(status.whyBack().map(Words::oneLine).orElseGet(() -> why(status)));
+                        : new RolledBack(status.whyBack().map(TaskDescriptions::oneLine).orElseGet(() -> why(status)));
             case ROLLING -> replaced && !goingBack(status) ? new Superseded(status.stackRevision()) : new UnderWay();
             case PAUSED -> replaced ? new Superseded(status.stackRevision()) : paused(status, expected);
             case SETTLED -> newer ? new Superseded(status.stackRevision()) : settled(status);
@@ -55,13 +55,13 @@ public sealed interface Verdict {
                 .toList();
         boolean held = HeldUpdates.onlyCanaries(services) || HeldUpdates.onlyAsked(services);
         if (held && takenBack(status, expected)) {
-            return new RolledBack(Words.oneLine(status.whyBack().orElseThrow()));
+            return new RolledBack(TaskDescriptions.oneLine(status.whyBack().orElseThrow()));
         }
         if (held && !failedBeforeRollout(status, expected)) {
             return HeldUpdates.onlyCanaries(services) ? new Canary(HeldUpdates.canaries(services)) : new UnderWay();
         }
         var first = status.whyBack().filter(_ -> takenBack(status, expected));
-        return new Failed(first.map(failure -> Words.oneLine(failure) + "; while rolling back: ")
+        return new Failed(first.map(failure -> TaskDescriptions.oneLine(failure) + "; while rolling back: ")
                         .orElse("")
                 + why(status));
     }
@@ -113,7 +113,7 @@ public sealed interface Verdict {
                     case FAILED ->
                         failed = failed.or(() -> slot.task()
                                 .map(task -> "service " + service.shortName() + ": " + slot.label(status.nodes()) + ": "
-                                        + Words.failure(task)));
+                                        + TaskDescriptions.failure(task)));
                 }
             }
         }
@@ -132,8 +132,8 @@ public sealed interface Verdict {
     private static Optional<String> why(ServiceState service) {
         String name = "service " + service.shortName() + ": ";
         return switch (service.service().progress()) {
-            case Progress.Paused paused -> Optional.of(name + Words.oneLine(paused.why()));
-            case Progress.RolledBack back -> Optional.of(name + Words.oneLine(back.why()));
+            case Progress.Paused paused -> Optional.of(name + TaskDescriptions.oneLine(paused.why()));
+            case Progress.RolledBack back -> Optional.of(name + TaskDescriptions.oneLine(back.why()));
             case Progress.Rolling _, Progress.Settled _ -> Optional.empty();
         };
     }

@@ -57,11 +57,11 @@ public final class AttachCommand implements Callable<Integer> {
                     .orElseThrow();
             boolean input = process.openStdin() && !noInput;
             boolean typed = input && process.tty() && context.terminal().inIsTerminal();
-            var size = process.tty() ? Optional.of(Conversation.size()) : Optional.<Size>empty();
+            var size = process.tty() ? Optional.of(TerminalSession.size()) : Optional.<Size>empty();
             var detached = new AtomicBoolean();
             var raw = typed ? RawTerminal.enter() : Optional.<RawTerminal>empty();
             try (var remote = client.containers().attach(task.id().value(), input, size)) {
-                var conversation = new Conversation(context.terminal(), remote);
+                var conversation = new TerminalSession(context.terminal(), remote);
                 var in = context.terminal().in();
                 if (typed) {
                     conversation.followWindow();

@@ -2,7 +2,7 @@ package io.stackctl.cli.service;
 
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.Completed;
+import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.flags.ServiceFlags;
 import io.stackctl.compose.model.ImageReference;
 import io.stackctl.convert.NewService;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl service create --replicas 1 --name helloworld alpine ping docker.com",
             "  stackctl service create --name redis --update-delay 10s -p 6379:6379 redis:7"
         })
-public final class CreateServiceCommand implements Callable<Integer>, Completed {
+public final class CreateServiceCommand implements Callable<Integer>, SpecCustomizer {
     private final CommandContext context;
     private final FlagValues flags = new FlagValues(ServiceFlags.ofCreate());
 
@@ -73,7 +73,7 @@ public final class CreateServiceCommand implements Callable<Integer>, Completed 
                 .orElseThrow(() -> CommandException.error(
                         "invalid image reference: \"" + image + "\" is not a valid repository/tag"))
                 .withTag();
-        var spec = NewService.of(name.isEmpty() ? InventedNames.next() : name, reference);
+        var spec = NewService.of(name.isEmpty() ? GeneratedNames.next() : name, reference);
         var container = spec.container();
         return spec.withContainer(container.withCommand(withArguments(container.command())));
     }

@@ -4,7 +4,7 @@ import io.stackctl.cli.client.RemoteCommand;
 import io.stackctl.cli.client.RemoteCommand.Size;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.Completed;
+import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.command.RawTerminal;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "Specify a task by its name in stackctl ps, its container name in docker ps, or its ID.",
             "stackctl exits with the command's exit code. If stackctl is interrupted or loses its " + "connection, the command receives SIGHUP."
         })
-public final class ExecCommand implements Callable<Integer>, Completed {
+public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
     private final CommandContext context;
 
     @Parameters(index = "0", paramLabel = "SERVICE|TASK", description = "Service or task to run the command in")
@@ -93,7 +93,7 @@ public final class ExecCommand implements Callable<Integer>, Completed {
             var order = order(RunningTask.find(client, target).id().value(), program);
             var raw = typed ? RawTerminal.enter() : Optional.<RawTerminal>empty();
             try (var remote = client.containers().exec(order)) {
-                var conversation = new Conversation(context.terminal(), remote);
+                var conversation = new TerminalSession(context.terminal(), remote);
                 if (interactive) {
                     conversation.feed(context.terminal().in());
                 }
@@ -109,7 +109,7 @@ public final class ExecCommand implements Callable<Integer>, Completed {
 
     private RemoteCommand.Order order(String task, List<String> program) {
         var variables = LocalVariables.of(environment, context.environment());
-        var size = terminal && !noTerminal ? Optional.of(Conversation.size()) : Optional.<Size>empty();
+        var size = terminal && !noTerminal ? Optional.of(TerminalSession.size()) : Optional.<Size>empty();
         return new RemoteCommand.Order(task, program, variables, user, directory, size, interactive, privileged);
     }
 }

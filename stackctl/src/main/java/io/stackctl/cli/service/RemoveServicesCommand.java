@@ -2,7 +2,7 @@ package io.stackctl.cli.service;
 
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
-import io.stackctl.cli.command.RemovedNames;
+import io.stackctl.cli.command.RemovalOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -31,7 +31,7 @@ public final class RemoveServicesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            RemovedNames.tell(context, client.removeServices(services));
+            RemovalOutput.tell(context, client.removeServices(services));
         }
         return ExitCode.SUCCESS.number();
     }

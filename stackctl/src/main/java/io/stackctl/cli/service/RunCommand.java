@@ -9,7 +9,7 @@ import io.stackctl.cli.client.Responses.LoggedLine;
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.Completed;
+import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Interruption;
 import io.stackctl.cli.command.Limits;
@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "stackctl streams the command's output and exits with its exit code.",
             "The command runs once. It is not restarted if it fails, or if its node is lost or drained."
         })
-public final class RunCommand implements Callable<Integer>, Completed {
+public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     /** A name without a registry, tag or digest. */
     private static final Pattern BARE_NAME = Pattern.compile("[^/:@]+");
 
@@ -110,7 +110,7 @@ public final class RunCommand implements Callable<Integer>, Completed {
                     .filter(found -> found.name().equals(model)
                             || found.service().id().value().equals(model))
                     .findFirst();
-            var changes = new OneTask.Changes(
+            var changes = new OneOffTask.Changes(
                     ContainerArguments.withoutSeparator(command),
                     LocalVariables.of(environment, context.environment()),
                     user,
@@ -119,8 +119,8 @@ public final class RunCommand implements Callable<Integer>, Completed {
                 checkImage(client);
             }
             var spec = service.isPresent()
-                    ? OneTask.like(service.get().spec(), name(service.get().name()), changes)
-                    : OneTask.of(image(), name("run"), changes);
+                    ? OneOffTask.like(service.get().spec(), name(service.get().name()), changes)
+                    : OneOffTask.of(image(), name("run"), changes);
             var made = client.createService(question(spec, service.isEmpty()));
             if (detach) {
                 context.printLine(made.name());
@@ -192,8 +192,8 @@ public final class RunCommand implements Callable<Integer>, Completed {
                     continue;
                 }
                 var tasks = tasks(client, id);
-                var task = OneTask.current(tasks.services().getFirst().tasks());
-                if (task.filter(OneTask::isOver).isPresent()) {
+                var task = OneOffTask.current(tasks.services().getFirst().tasks());
+                if (task.filter(OneOffTask::isOver).isPresent()) {
                     return end(feed, task.get());
                 }
                 var trouble = task.flatMap(it -> trouble(it, tasks.nodes())).orElse("");

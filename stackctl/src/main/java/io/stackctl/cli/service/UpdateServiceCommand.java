@@ -3,7 +3,7 @@ package io.stackctl.cli.service;
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.Completed;
+import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.flags.ServiceFlags;
 import io.stackctl.cli.wait.AwaitedService;
 import java.util.concurrent.Callable;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Changing a service that belongs to a stack causes drift: stackctl diff shows the change, and " + "the next deploy reverts it."
         })
-public final class UpdateServiceCommand implements Callable<Integer>, Completed {
+public final class UpdateServiceCommand implements Callable<Integer>, SpecCustomizer {
     private final CommandContext context;
     private final FlagValues flags = new FlagValues(ServiceFlags.ofUpdate());
 

@@ -2,7 +2,7 @@ package io.stackctl.cli.stack;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.client.LibrariesAhead;
+import io.stackctl.cli.client.ClassPreloading;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses.Deployed;
 import io.stackctl.cli.client.StackLock;
@@ -100,7 +100,7 @@ public final class DeployCommand implements Callable<Integer> {
         this.context = context;
     }
 
-    /** Used by {@code PlainLine}, for which reflective method calls are faster than field access. */
+    /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
     StackInput input() {
         return input;
     }
@@ -112,8 +112,8 @@ public final class DeployCommand implements Callable<Integer> {
         if (keep < 0) {
             throw CommandException.error("--keep must be a number of revisions, 1 or more");
         }
-        var conduct = new Requests.Conduct(plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary));
-        var libraries = LibrariesAhead.load(context.host());
+        var conduct = new Requests.DeploySettings(plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary));
+        var libraries = ClassPreloading.load(context.host());
         var question = question(conduct);
         input.nowHonoured().forEach(context::tell);
         var places = input.places();
@@ -128,7 +128,7 @@ public final class DeployCommand implements Callable<Integer> {
         }
     }
 
-    private Requests.Deploy question(Requests.Conduct conduct) throws CommandException, InterruptedException {
+    private Requests.Deploy question(Requests.DeploySettings conduct) throws CommandException, InterruptedException {
         try {
             return input.question(context, stack, allowPending || wait.detach, message, conduct);
         } catch (CommandException refused) {

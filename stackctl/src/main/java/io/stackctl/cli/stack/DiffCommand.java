@@ -1,6 +1,6 @@
 package io.stackctl.cli.stack;
 
-import io.stackctl.cli.client.LibrariesAhead;
+import io.stackctl.cli.client.ClassPreloading;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class DiffCommand implements Callable<Integer> {
     /** The output format of a plan. */
-    public enum Look {
+    public enum PlanFormat {
         TEXT,
         JSON,
         MARKDOWN
@@ -49,7 +49,7 @@ public final class DiffCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "text|json|markdown",
             description = "Output format: text, json or markdown (default: text)")
-    private Look look = Look.TEXT;
+    private PlanFormat look = PlanFormat.TEXT;
 
     @Option(
             names = "--show-values",
@@ -60,15 +60,15 @@ public final class DiffCommand implements Callable<Integer> {
         this.context = context;
     }
 
-    /** Used by {@code PlainLine}, for which reflective method calls are faster than field access. */
+    /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
     StackInput input() {
         return input;
     }
 
     @Override
     public Integer call() throws Exception {
-        LibrariesAhead.loadForFiles();
-        var conduct = new Requests.Conduct("", Optional.empty(), 0);
+        ClassPreloading.loadForFiles();
+        var conduct = new Requests.DeploySettings("", Optional.empty(), 0);
         var question = input.question(context, stack, allowPending, "", conduct);
         try (var client = context.connect()) {
             var preview = client.plan(question);

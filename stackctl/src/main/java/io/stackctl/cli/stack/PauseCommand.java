@@ -33,7 +33,7 @@ public final class PauseCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var operated = client.operations().operate(Operation.PAUSE, names);
-            OperatedNames.tell(context, operated, "Pausing", "");
+            OperationProgress.tell(context, operated, "Pausing", "");
             return ExitCode.SUCCESS.number();
         }
     }

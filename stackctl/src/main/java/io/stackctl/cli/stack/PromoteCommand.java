@@ -38,10 +38,10 @@ public final class PromoteCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var operated = client.operations().operate(Operation.PROMOTE, names);
-            OperatedNames.tell(context, operated, "Promoting", "");
+            OperationProgress.tell(context, operated, "Promoting", "");
             return wait.detach
                     ? ExitCode.SUCCESS.number()
-                    : OperatedNames.await(context, client, wait, OperatedNames.targets(operated, "deploy", false));
+                    : OperationProgress.await(context, client, wait, OperationProgress.targets(operated, "deploy", false));
         }
     }
 }

@@ -80,7 +80,7 @@ public final class RemovalWait {
     }
 
     private boolean onlyDownNodesLeft(StackStatus status) {
-        var left = LastTasks.of(status, _ -> true);
+        var left = RemainingTasks.of(status, _ -> true);
         if (left.mayEnd() || left.downNodes().isEmpty()) {
             return false;
         }

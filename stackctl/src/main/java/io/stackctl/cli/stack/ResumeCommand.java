@@ -37,10 +37,10 @@ public final class ResumeCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var operated = client.operations().operate(Operation.RESUME, names);
-            OperatedNames.tell(context, operated, "Resuming", "");
+            OperationProgress.tell(context, operated, "Resuming", "");
             return wait.detach
                     ? ExitCode.SUCCESS.number()
-                    : OperatedNames.await(context, client, wait, OperatedNames.targets(operated, "update"));
+                    : OperationProgress.await(context, client, wait, OperationProgress.targets(operated, "update"));
         }
     }
 }

@@ -38,11 +38,11 @@ public final class StartCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var started = client.operations().operate(Operation.START, names);
-            OperatedNames.tell(context, started, "Starting", "is already started");
+            OperationProgress.tell(context, started, "Starting", "is already started");
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }
-            return OperatedNames.await(context, client, wait, OperatedNames.targets(started, "start"));
+            return OperationProgress.await(context, client, wait, OperationProgress.targets(started, "start"));
         }
     }
 }

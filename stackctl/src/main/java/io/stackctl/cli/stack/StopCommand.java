@@ -39,12 +39,12 @@ public final class StopCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var stopped = client.operations().operate(Operation.STOP, names);
-            OperatedNames.tell(context, stopped, "Stopping", "is already stopped");
+            OperationProgress.tell(context, stopped, "Stopping", "is already stopped");
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }
             var end = new StopWait(context, client, wait);
-            for (var target : OperatedNames.targets(stopped, "stop")) {
+            for (var target : OperationProgress.targets(stopped, "stop")) {
                 var code = end.run(target.awaited(), stopped.revision());
                 if (code != ExitCode.SUCCESS) {
                     return code.number();

@@ -69,7 +69,7 @@ final class StopWait {
                     context.clock().instant(),
                     left);
             // Do not wait for services that another client has started again.
-            var last = LastTasks.of(status.get(), service -> service.service().stopped());
+            var last = RemainingTasks.of(status.get(), service -> service.service().stopped());
             if (!last.mayEnd()) {
                 tell(stopped, last);
                 return ExitCode.SUCCESS;
@@ -84,7 +84,7 @@ final class StopWait {
         }
     }
 
-    private void tell(Awaited stopped, LastTasks last) {
+    private void tell(Awaited stopped, RemainingTasks last) {
         if (!last.downNodes().isEmpty()) {
             context.tell("tasks of " + stopped.name() + " remain on nodes that are down, and will stop when those nodes return: " + String.join(", ", last.downNodes()));
         }

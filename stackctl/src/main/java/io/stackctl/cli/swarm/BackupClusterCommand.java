@@ -1,11 +1,11 @@
 package io.stackctl.cli.swarm;
 
-import io.stackctl.cli.client.DisasterClient.Label;
+import io.stackctl.cli.client.DisasterRecoveryClient.Label;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FileErrors;
-import io.stackctl.cli.command.FreshFile;
+import io.stackctl.cli.command.AtomicNewFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ public final class BackupClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var name = output.isEmpty() ? "stackctl-" + STAMP.format(context.clock().instant()) + ".backup" : output;
-        try (var file = FreshFile.at(Path.of(name))) {
+        try (var file = AtomicNewFile.at(Path.of(name))) {
             var secret = passphrase.read(context, true);
             try (var client = context.connect();
                     var feed = client.disaster().backup(secret)) {

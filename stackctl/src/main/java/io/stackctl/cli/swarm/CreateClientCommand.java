@@ -4,7 +4,7 @@ import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FileErrors;
-import io.stackctl.cli.command.FreshFile;
+import io.stackctl.cli.command.AtomicNewFile;
 import io.stackctl.cli.command.ValidityOption;
 import io.stackctl.cli.context.ContextCertificate;
 import java.io.IOException;
@@ -77,7 +77,7 @@ public final class CreateClientCommand implements Callable<Integer> {
             return ExitCode.SUCCESS.number();
         }
         var file = output.isEmpty() ? name + ".pem" : output;
-        try (var fresh = FreshFile.at(Path.of(file));
+        try (var fresh = AtomicNewFile.at(Path.of(file));
                 var client = context.connect()) {
             var issued = client.certificates().issue(name, life);
             fresh.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
@@ -100,9 +100,9 @@ public final class CreateClientCommand implements Callable<Integer> {
         try {
             Files.createDirectories(
                     folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            try (var ca = FreshFile.at(folder.resolve("ca.pem"));
-                    var certificate = FreshFile.at(folder.resolve("cert.pem"));
-                    var key = FreshFile.at(folder.resolve("key.pem"));
+            try (var ca = AtomicNewFile.at(folder.resolve("ca.pem"));
+                    var certificate = AtomicNewFile.at(folder.resolve("cert.pem"));
+                    var key = AtomicNewFile.at(folder.resolve("key.pem"));
                     var client = context.connect()) {
                 var issued = client.certificates().issue(name, life);
                 var files = issued.dockerFiles();
@@ -120,7 +120,7 @@ public final class CreateClientCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private static void write(FreshFile file, String text) throws IOException {
+    private static void write(AtomicNewFile file, String text) throws IOException {
         file.output().write(text.getBytes(StandardCharsets.US_ASCII));
         file.keep();
     }

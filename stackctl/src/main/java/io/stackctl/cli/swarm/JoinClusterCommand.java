@@ -6,7 +6,7 @@ import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Limits;
-import io.stackctl.cli.command.WaitWords;
+import io.stackctl.cli.command.PeriodicNotice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -66,7 +66,7 @@ public final class JoinClusterCommand implements Callable<Integer> {
     }
 
     private SwarmClient.Joined join(ClusterClient client) throws ClusterException {
-        try (var _ = new WaitWords(
+        try (var _ = new PeriodicNotice(
                 context,
                 Limits.JOIN_NOTICE,
                 waited -> "waiting for " + waited.toSeconds() + "s: no manager has accepted this node yet, or its connectivity to other nodes is being checked. " + String.join(", ", managers) + " may be unreachable, or the managers may have lost quorum; still trying")) {

@@ -3,7 +3,7 @@ package io.stackctl.cli.swarm;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Limits;
-import io.stackctl.cli.command.WaitWords;
+import io.stackctl.cli.command.PeriodicNotice;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,7 +33,7 @@ public final class LeaveClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect();
-                var _ = new WaitWords(
+                var _ = new PeriodicNotice(
                         context,
                         Limits.LEAVE_NOTICE,
                         waited -> "waiting for " + waited.toSeconds() + "s: this node's containers are stopping; any that are still running after one minute are killed")) {

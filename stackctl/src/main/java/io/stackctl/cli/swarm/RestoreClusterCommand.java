@@ -1,6 +1,6 @@
 package io.stackctl.cli.swarm;
 
-import io.stackctl.cli.client.DisasterClient;
+import io.stackctl.cli.client.DisasterRecoveryClient;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
@@ -68,7 +68,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         try (var backup = open()) {
             var secret = passphrase.read(context, false);
             try (var reached = daemon.reach(context)) {
-                var wish = new DisasterClient.Restore(secret, advertise, listen, node);
+                var wish = new DisasterRecoveryClient.Restore(secret, advertise, listen, node);
                 tell(reached.client().disaster().restore(wish, backup));
             }
         } catch (IOException failure) {
@@ -89,12 +89,12 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         return CommandException.error("cannot read " + file + ": " + FileErrors.reason(failure));
     }
 
-    private void tell(DisasterClient.Restored restored) {
+    private void tell(DisasterRecoveryClient.Restored restored) {
         var label = restored.label();
         context.printLine("Cluster " + label.cluster() + " restored to its state at " + label.takenAt() + " (revision " + label.revision() + "): " + BackupClusterCommand.contents(label) + ".");
         context.printLine("Current node (" + restored.node() + ") is its only manager.");
         context.printLine("");
-        GoneManagers.tell(context, restored.dropped());
+        RemovedManagersNotice.tell(context, restored.dropped());
         JoinTokenCommand.printJoin(context, Node.Role.WORKER, restored.workerToken());
         if (!restored.unlockKey().isEmpty()) {
             context.printLine("Autolock was enabled when the backup was taken, so it is enabled on this manager.");

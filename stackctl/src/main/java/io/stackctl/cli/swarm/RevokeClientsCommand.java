@@ -2,7 +2,7 @@ package io.stackctl.cli.swarm;
 
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
-import io.stackctl.cli.command.RemovedNames;
+import io.stackctl.cli.command.RemovalOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,7 +32,7 @@ public final class RevokeClientsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            RemovedNames.tell(context, client.certificates().revoke(names));
+            RemovalOutput.tell(context, client.certificates().revoke(names));
         }
         return ExitCode.SUCCESS.number();
     }

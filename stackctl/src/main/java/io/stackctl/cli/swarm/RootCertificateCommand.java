@@ -97,7 +97,7 @@ public final class RootCertificateCommand implements Callable<Integer> {
                                     ExternalAuthorityOption.text(rootKey),
                                     externals.externals(),
                                     certificateLife),
-                            own.map(ContextRenewal.Outliving::wish));
+                            own.map(ContextRenewal.PendingRenewal::wish));
             if (own.isPresent()) {
                 var _ = renewal.outlive(own.get(), begun.certificate());
             }

@@ -63,7 +63,7 @@ public final class UpdateClusterCommand implements Callable<Integer> {
     private final DataPathSettings dataPaths = new DataPathSettings();
 
     @Mixin
-    private final MoveOptions move = new MoveOptions();
+    private final LocalNodeOptions move = new LocalNodeOptions();
 
     @Mixin
     private final SnapshotOptions snapshots = new SnapshotOptions();

@@ -8,7 +8,7 @@ import io.stackctl.cli.client.StackStatus;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Interruption;
-import io.stackctl.cli.listing.NodesBehind;
+import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.Limits;
@@ -138,7 +138,7 @@ public final class DeployWait {
 
     /** Warns about out-of-sync nodes, whose clients may not reach the deployed version. */
     private void nameNodesBehind() {
-        last.ifPresent(status -> NodesBehind.warnings(status.nodes()).forEach(context::tell));
+        last.ifPresent(status -> OutOfSyncNodes.warnings(status.nodes()).forEach(context::tell));
     }
 
     private ExitCode canary(String how) {

@@ -5,7 +5,7 @@ import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.ProgressEvent;
-import io.stackctl.cli.progress.Words;
+import io.stackctl.cli.progress.TaskDescriptions;
 import io.stackctl.cluster.Task;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -25,7 +25,7 @@ final class FailureLogs {
     List<String> of(ProgressEvent failure) throws InterruptedException {
         var lines = new ArrayList<String>();
         failure.failed().stream()
-                .flatMap(task -> Words.probe(task).stream())
+                .flatMap(task -> TaskDescriptions.probe(task).stream())
                 .forEach(line -> lines.add("  health check: " + line));
         log(failure).forEach(line -> lines.add("  | " + line));
         return lines;

@@ -1,6 +1,6 @@
 package io.stackctl.cli.wait;
 
-import io.stackctl.cli.ci.Place;
+import io.stackctl.cli.ci.SourceLocation;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.Limits;
 import io.stackctl.cli.command.ProgressChoice;
@@ -48,7 +48,7 @@ public final class WaitOptions {
     }
 
     /** {@code places} holds the services' locations in the compose files, by short name. */
-    public ProgressPrinter printer(CommandContext context, String subject, SortedMap<String, Place> places) {
+    public ProgressPrinter printer(CommandContext context, String subject, SortedMap<String, SourceLocation> places) {
         var terminal = context.terminal();
         boolean live = terminal.errIsTerminal()
                 && !context.environment().getOrDefault("TERM", "dumb").equals("dumb");
@@ -62,7 +62,7 @@ public final class WaitOptions {
     }
 
     private static ProgressPrinter inPipeline(
-            CommandContext context, ProgressPrinter look, String subject, SortedMap<String, Place> places) {
+            CommandContext context, ProgressPrinter look, String subject, SortedMap<String, SourceLocation> places) {
         return context.workflow()
                 .map(commands -> ProgressPrinters.gitHub(look, commands, subject, places))
                 .orElse(look);

@@ -24,7 +24,7 @@ class ConnectionThreadTest {
             Thread thread;
             try (var client = ClusterClient.connect(new HostAddress.Unix(socket))) {
                 // Few calls need the thread: this one sends many messages.
-                var restore = new DisasterClient.Restore("passphrase", "", "", "");
+                var restore = new DisasterRecoveryClient.Restore("passphrase", "", "", "");
                 assertThatThrownBy(() -> client.disaster().restore(restore, InputStream.nullInputStream()))
                         .isInstanceOf(ClusterException.class);
                 thread = threadOfConnection();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.Diagnosis;
 import io.stackctl.cli.client.Responses;
-import io.stackctl.cli.listing.NodesBehind;
+import io.stackctl.cli.listing.OutOfSyncNodes;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
@@ -42,7 +42,7 @@ class ChecksTest {
     }
 
     private List<Finding> machine() {
-        return new MachineChecks(folder.resolve("proc"), folder.resolve("sys")).run(42);
+        return new KernelChecks(folder.resolve("proc"), folder.resolve("sys")).run(42);
     }
 
     @Test
@@ -128,17 +128,17 @@ class ChecksTest {
         write("raft/key", "secret");
         var key = folder.resolve("raft/key");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
-        assertThat(troubles(new FolderChecks(folder, NOW).run())).contains("FAIL permissions");
+        assertThat(troubles(new DataDirectoryChecks(folder, NOW).run())).contains("FAIL permissions");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-        assertThat(troubles(new FolderChecks(folder, NOW).run())).doesNotContain("FAIL permissions");
-        assertThat(new FolderChecks(folder, NOW).run())
+        assertThat(troubles(new DataDirectoryChecks(folder, NOW).run())).doesNotContain("FAIL permissions");
+        assertThat(new DataDirectoryChecks(folder, NOW).run())
                 .extracting(Finding::check)
                 .contains("disk space", "disk speed", "permissions");
     }
 
     @Test
     void aCertificateIsHeldAgainstTheClock() throws Exception {
-        var checks = new FolderChecks(folder, NOW);
+        var checks = new DataDirectoryChecks(folder, NOW);
         assertThat(checks.certificate(NOW.plus(Duration.ofDays(30)), true).level())
                 .isEqualTo(Finding.Level.OK);
         assertThat(checks.certificate(NOW.plus(Duration.ofDays(3)), true).level())
@@ -237,7 +237,7 @@ class ChecksTest {
         assertThat(cluster("id-m1", manager("m1", Node.State.READY), behind))
                 .extracting(Finding::text)
                 .contains(expected);
-        assertThat(NodesBehind.warnings(List.of(failing, behind))).containsExactly("WARNING: node w1 is " + expected);
+        assertThat(OutOfSyncNodes.warnings(List.of(failing, behind))).containsExactly("WARNING: node w1 is " + expected);
     }
 
     @Test

@@ -76,7 +76,7 @@ class RunningTaskTest {
     }
 
     private static boolean isOver(ServiceState service) {
-        return OneTask.current(service.tasks()).filter(OneTask::isOver).isPresent();
+        return OneOffTask.current(service.tasks()).filter(OneOffTask::isOver).isPresent();
     }
 
     private static String found(String name) throws CommandException {

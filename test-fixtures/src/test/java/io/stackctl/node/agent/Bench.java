@@ -15,12 +15,12 @@ import io.stackctl.fixtures.PictureBuilder;
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.process.OpenPorts;
 import io.stackctl.node.agent.task.Contents;
-import io.stackctl.node.agent.task.Logins;
+import io.stackctl.node.agent.task.RegistryCredentialCache;
 import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.node.agent.task.Networks;
-import io.stackctl.node.agent.task.NodeTools;
-import io.stackctl.node.agent.task.OwnTraffic;
-import io.stackctl.node.agent.task.Publications;
+import io.stackctl.node.agent.task.TaskRunnerContext;
+import io.stackctl.node.agent.task.LocalRoutingTracker;
+import io.stackctl.node.agent.task.NodePublishedPorts;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.StaleTaskBarrier;
 import io.stackctl.node.docker.Images;
@@ -110,23 +110,23 @@ public final class Bench implements AutoCloseable {
         return worker;
     }
 
-    public NodeTools tools() {
-        return new NodeTools(
+    public TaskRunnerContext tools() {
+        return new TaskRunnerContext(
                 owner,
                 engine,
                 new Images(engine),
                 files,
                 new Networks(engine, NetworkJoiner.NONE),
-                new Publications(frontend -> Optional.ofNullable(takenPorts.get(frontend.port()))),
+                new NodePublishedPorts(frontend -> Optional.ofNullable(takenPorts.get(frontend.port()))),
                 new Contents(),
-                new Logins(),
+                new RegistryCredentialCache(),
                 reporter,
                 new Leases(clock, leaseFile),
                 new StaleTaskBarrier(patience, this::engineAnswers),
-                new OwnTraffic(),
+                new LocalRoutingTracker(),
                 new FakeProcesses(engine, this::openPorts, hungUp),
                 () -> Instant.EPOCH,
-                new NodeTools.Retry(ENGINE_TRIES, Duration.ofMillis(1), Duration.ofMillis(5)),
+                new TaskRunnerContext.Retry(ENGINE_TRIES, Duration.ofMillis(1), Duration.ofMillis(5)),
                 new Semaphore(AgentLimits.STARTS_IN_FLIGHT),
                 path -> !missingPaths.contains(path));
     }

@@ -52,7 +52,7 @@ class DockerCommandsTest {
     private final AtomicInteger dataPlaneUpdates = new AtomicInteger();
     private final DockerRuntime runtime;
     private final Worker worker;
-    private final Follower follower;
+    private final DesiredStateApplier follower;
     private long revision;
 
     @BeforeAll
@@ -79,7 +79,7 @@ class DockerCommandsTest {
                 leases,
                 InstantSource.system());
         var disk = new LocalState(directory.resolve("assignment"));
-        follower = new Follower(worker, reporter, _ -> dataPlaneUpdates.incrementAndGet(), disk, _ -> {});
+        follower = new DesiredStateApplier(worker, reporter, _ -> dataPlaneUpdates.incrementAndGet(), disk, _ -> {});
         worker.start();
         follower.start();
     }

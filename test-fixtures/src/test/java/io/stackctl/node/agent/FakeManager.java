@@ -7,7 +7,7 @@ import io.stackctl.node.agent.link.ManagerLink.LogSink;
 import io.stackctl.node.agent.link.ManagerLink.Session;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
-import io.stackctl.wire.PictureCodec;
+import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.ContentPiece;
@@ -52,16 +52,16 @@ final class FakeManager implements ManagerLink {
     }
 
     void tell(NodePicture picture) {
-        tell(PictureCodec.toMessage(picture));
+        tell(DesiredNodeStateCodec.toMessage(picture));
     }
 
     /** {@code precedence}: of the state that it is of. */
     void tell(NodePicture picture, long precedence) {
-        tell(PictureCodec.toMessage(picture).setPrecedence(precedence));
+        tell(DesiredNodeStateCodec.toMessage(picture).setPrecedence(precedence));
     }
 
     void tell(NodePicture before, NodePicture after) {
-        tell(PictureCodec.toMessage(PictureDelta.between(before, after))
+        tell(DesiredNodeStateCodec.toMessage(PictureDelta.between(before, after))
                 .setRevision(after.revision().value()));
     }
 

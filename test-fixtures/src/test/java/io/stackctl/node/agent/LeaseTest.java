@@ -200,7 +200,7 @@ class LeaseTest {
                 () -> kept().filter(kept -> kept.statuses().size() == 2).isPresent());
     }
 
-    private Optional<LocalState.Kept> kept() {
+    private Optional<LocalState.SavedState> kept() {
         try {
             return disk().read(Bench.NODE);
         } catch (IOException failure) {

@@ -41,7 +41,7 @@ class LocalStateTest {
     }
 
     /** What the node has at first, and after each of so many tasks was replaced. */
-    private static List<LocalState.Kept> history(LargeCluster cluster, int changes) {
+    private static List<LocalState.SavedState> history(LargeCluster cluster, int changes) {
         var pictures = Pictures.of(cluster.state());
         var all = new ArrayList<>(List.of(kept(pictures.picture(NODE))));
         for (int number = 0; number < changes; number++) {
@@ -58,19 +58,19 @@ class LocalStateTest {
         return all;
     }
 
-    private static LocalState.Kept kept(NodePicture picture) {
+    private static LocalState.SavedState kept(NodePicture picture) {
         var statuses = new TreeMap<TaskKey, Status>();
         picture.tasks().keySet().forEach(key -> statuses.put(key, Status.of(Phase.RUNNING, Instant.EPOCH, "started")));
-        return new LocalState.Kept(picture, statuses);
+        return new LocalState.SavedState(picture, statuses);
     }
 
-    private void write(List<LocalState.Kept> states) throws IOException {
+    private void write(List<LocalState.SavedState> states) throws IOException {
         for (var state : states) {
             disk.write(state.picture(), state.statuses());
         }
     }
 
-    private LocalState.Kept afterRestart() throws IOException {
+    private LocalState.SavedState afterRestart() throws IOException {
         return new LocalState(file).read(NODE).orElseThrow();
     }
 
@@ -102,7 +102,7 @@ class LocalStateTest {
         var states = history(SMALL, 3);
         write(states);
         var all = Files.readAllBytes(journal);
-        var found = new ArrayList<LocalState.Kept>();
+        var found = new ArrayList<LocalState.SavedState>();
 
         for (int length = 0; length < all.length; length += 7) {
             Files.write(journal, Arrays.copyOf(all, length));

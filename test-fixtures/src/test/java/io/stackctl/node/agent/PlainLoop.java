@@ -6,7 +6,7 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.fixtures.PictureBuilder;
-import io.stackctl.node.agent.task.ContainerOrders;
+import io.stackctl.node.agent.task.ContainerDefinitions;
 import io.stackctl.node.agent.task.TaskTemplate;
 import io.stackctl.node.docker.DockerRuntime;
 import io.stackctl.node.docker.Owner;
@@ -113,11 +113,11 @@ public final class PlainLoop implements AutoCloseable {
 
     private String create(TaskAssignment task, NodePicture picture) throws RuntimeFailure {
         var networks = List.copyOf(picture.networks().values());
-        var resolvConf = ContainerOrders.resolvConf(task, networks, ResolverDefaults.NONE);
+        var resolvConf = ContainerDefinitions.resolvConf(task, networks, ResolverDefaults.NONE);
         var placed = files.place(task.key().task().value(), task.files(), resolvConf, _ -> Optional.empty());
         if (placed instanceof Placed.Ready(var binds)) {
             var template = new TaskTemplate(task, owner.node(), runtime::describe);
-            return runtime.create(ContainerOrders.of(task, owner, networks, binds, template))
+            return runtime.create(ContainerDefinitions.of(task, owner, networks, binds, template))
                     .container();
         }
         throw new IllegalStateException("a task without secrets waits for one: " + placed);

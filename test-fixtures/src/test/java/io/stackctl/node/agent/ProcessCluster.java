@@ -16,7 +16,7 @@ import io.stackctl.node.control.ContainedBugs;
 import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.leader.Peers;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.spec.Subnet;
@@ -61,7 +61,7 @@ public final class ProcessCluster implements AutoCloseable {
         server = builder.build().start();
         manager.start();
         manager.found(
-                new FoundCluster(
+                new InitializeCluster(
                         new RequestId("found"),
                         Bench.OWNER.cluster(),
                         Bench.NODE,

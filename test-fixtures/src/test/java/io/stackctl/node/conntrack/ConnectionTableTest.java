@@ -87,7 +87,7 @@ class ConnectionTableTest {
                 .toList();
     }
 
-    private void forget(Connections... all) {
+    private void forget(ConnectionSelector... all) {
         NetworkThread.run(host.network(), () -> {
             try (var table = new ConnectionTable()) {
                 table.forget(List.of(all));
@@ -105,7 +105,7 @@ class ConnectionTableTest {
                 stream(2, OTHER),
                 connection("udp", 5, ASKED, 53, OTHER));
 
-        forget(Connections.answeredBy(ofLiteral(GONE)));
+        forget(ConnectionSelector.answeredBy(ofLiteral(GONE)));
 
         assertThat(remembered()).containsExactly(2, 5);
         assertThat(conntrack.list("-L")).doesNotContain(GONE);
@@ -120,12 +120,12 @@ class ConnectionTableTest {
                 connection("udp", 4, ASKED, 8080, OTHER),
                 connection("udp", 5, "10.5.0.100", 80, OTHER),
                 stream(6, GONE));
-        var ofGone = Connections.datagramsAnsweredBy(ofLiteral(GONE));
+        var ofGone = ConnectionSelector.datagramsAnsweredBy(ofLiteral(GONE));
 
         forget(ofGone.sentToPort(8080));
         assertThat(remembered()).containsExactly(2, 3, 4, 5, 6);
 
-        forget(ofGone.sentTo(ofLiteral("10.5.0.100")), Connections.answeredBy(ofLiteral(OTHER)));
+        forget(ofGone.sentTo(ofLiteral("10.5.0.100")), ConnectionSelector.answeredBy(ofLiteral(OTHER)));
         assertThat(remembered()).containsExactly(2, 6);
     }
 
@@ -137,7 +137,7 @@ class ConnectionTableTest {
                 connection("udp", 3, "fd00::1", 8080, "fd01::2"),
                 connection("udp", 4, "fd00::1", 8080, "fd01::3"));
 
-        forget(Connections.answeredBy(ofLiteral(GONE)), Connections.datagramsAnsweredBy(ofLiteral("fd01::2")));
+        forget(ConnectionSelector.answeredBy(ofLiteral(GONE)), ConnectionSelector.datagramsAnsweredBy(ofLiteral("fd01::2")));
 
         assertThat(remembered()).containsExactly(2, 4);
     }
@@ -169,8 +169,8 @@ class ConnectionTableTest {
         rememberMany(IntStream.rangeClosed(1, 7_000).mapToObj(port -> stream(port, "10.5.1." + port % 7)));
 
         forget(IntStream.rangeClosed(1, 6)
-                .mapToObj(task -> Connections.answeredBy(ofLiteral("10.5.1." + task)))
-                .toArray(Connections[]::new));
+                .mapToObj(task -> ConnectionSelector.answeredBy(ofLiteral("10.5.1." + task)))
+                .toArray(ConnectionSelector[]::new));
 
         assertThat(remembered()).hasSize(1_000).allMatch(port -> port % 7 == 0);
     }
@@ -233,7 +233,7 @@ class ConnectionTableTest {
 
         public static void main(String[] arguments) {
             try (var table = new ConnectionTable()) {
-                table.forget(List.of(Connections.answeredBy(ofLiteral(GONE))));
+                table.forget(List.of(ConnectionSelector.answeredBy(ofLiteral(GONE))));
                 System.out.println("goes on with " + table.forgetClosed(Set.of(ofLiteral(GONE))));
             }
             System.out.println("is refused: " + ConnectionTable.refusal().isPresent());

@@ -23,7 +23,7 @@ import io.stackctl.node.control.api.ControlService;
 import io.stackctl.node.control.api.Diagnosis;
 import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.api.StackLocks;
-import io.stackctl.node.control.leader.AnsweringManagers;
+import io.stackctl.node.control.leader.ReachableManagers;
 import io.stackctl.node.control.leader.LeaderAddress;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.logs.TaskLogs;
@@ -34,7 +34,7 @@ import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.TickSource;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.request.Certificates;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.control.request.JoinNode;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
@@ -130,7 +130,7 @@ public final class ControlWorld implements AutoCloseable {
                 locks,
                 certificates,
                 diagnosis,
-                new AnsweringManagers(peers.quorum()),
+                new ReachableManagers(peers.quorum()),
                 new PortCheck(publisher::state, agents.hosts()));
         server = served(control);
         channel = client();
@@ -147,7 +147,7 @@ public final class ControlWorld implements AutoCloseable {
     private void found() throws Exception {
         loop.awaitLeading(LIMIT);
         var pools = List.of(Subnet.parse("10.0.0.0/8").orElseThrow());
-        var request = new FoundCluster(
+        var request = new InitializeCluster(
                 new RequestId("found"),
                 new ClusterId("c1"),
                 NODE,
@@ -230,7 +230,7 @@ public final class ControlWorld implements AutoCloseable {
         store.lead();
         loop.awaitLeading(LIMIT);
         join();
-        loop.tell(new Message.Followed(NODE, state().revision()));
+        loop.tell(new Message.RevisionApplied(NODE, state().revision()));
     }
 
     private void work() {
@@ -254,7 +254,7 @@ public final class ControlWorld implements AutoCloseable {
         if (!statuses.isEmpty()) {
             loop.tell(new Message.Reported(NODE, statuses, () -> {}));
         }
-        loop.tell(new Message.Followed(NODE, state.revision()));
+        loop.tell(new Message.RevisionApplied(NODE, state.revision()));
     }
 
     private Optional<Phase> next(ClusterState state, Task task) {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.AssignmentBuilder;
-import io.stackctl.node.docker.ContainerOrder.Endpoint;
-import io.stackctl.node.docker.ContainerOrder.FileBind;
-import io.stackctl.node.docker.ContainerOrder.Networking;
+import io.stackctl.node.docker.ContainerDefinition.Endpoint;
+import io.stackctl.node.docker.ContainerDefinition.FileBind;
+import io.stackctl.node.docker.ContainerDefinition.Networking;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Immutable;
@@ -105,7 +105,7 @@ class ContainerRequestTest {
                         Immutable.sorted(Map.of("k", "v")),
                         Optional.of(new MountSpec.Driver("nfs", Immutable.sorted(Map.of("o", "ro"))))),
                 new MountSpec.Tmpfs("/d", false, 1024, Optional.of(01777)));
-        var order = new ContainerOrder(
+        var order = new ContainerDefinition(
                 Labels.containerName(task),
                 "t1",
                 task.spec(),
@@ -163,7 +163,7 @@ class ContainerRequestTest {
     @Test
     void whatASpecLeavesOutIsLeftToImageAndEngine() {
         var task = AssignmentBuilder.task("t1").build();
-        var order = new ContainerOrder(
+        var order = new ContainerDefinition(
                 Labels.containerName(task),
                 "t1",
                 task.spec(),
@@ -235,9 +235,9 @@ class ContainerRequestTest {
                 .hasToString("[\"attempts:5\"]");
     }
 
-    private static ContainerOrder order(FileBind... files) {
+    private static ContainerDefinition order(FileBind... files) {
         var task = AssignmentBuilder.task("t1").build();
-        return new ContainerOrder(
+        return new ContainerDefinition(
                 Labels.containerName(task),
                 "t1",
                 task.spec(),

@@ -6,7 +6,7 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.FakeRuntime;
-import io.stackctl.node.docker.ContainerOrder;
+import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -44,9 +44,9 @@ class NodeCleanupTest {
         assertThat(engine.containers()).singleElement().matches(container -> !container.running());
     }
 
-    private ContainerOrder order(String task) {
+    private ContainerDefinition order(String task) {
         var assignment = AssignmentBuilder.task(task).build();
-        return new ContainerOrder(
+        return new ContainerDefinition(
                 Labels.containerName(assignment),
                 task,
                 assignment.spec(),
@@ -55,6 +55,6 @@ class NodeCleanupTest {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                new ContainerOrder.Networking.Predefined("bridge"));
+                new ContainerDefinition.Networking.Predefined("bridge"));
     }
 }

@@ -39,10 +39,10 @@ class ChangeCostTest {
     }
 
     private static void follow(NodePicture picture, NodeClients clients) {
-        assertThat(new PictureNames(picture, clients.next(picture)).client(Inet.of(LargeCluster.underlay(0))))
+        assertThat(new NodeDnsDirectory(picture, clients.next(picture)).client(Inet.of(LargeCluster.underlay(0))))
                 .isEmpty();
-        var served = new ServedPorts(OwnNode.of(picture)).rules(Set.of(), true, Forwarding.ALL);
-        assertThat(new PictureRules(picture, clients.next(picture).hosts())
+        var served = new ServedPorts(LocalPortFilter.of(picture)).rules(Set.of(), true, Forwarding.ALL);
+        assertThat(new FirewallRuleBuilder(picture, clients.next(picture).hosts())
                         .with(Immutable.sorted(List.<GuestNetwork>of()), 0, served, Forwarding.ALL)
                         .bridges())
                 .hasSize(1);

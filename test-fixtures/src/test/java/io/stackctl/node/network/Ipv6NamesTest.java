@@ -60,7 +60,7 @@ class Ipv6NamesTest {
                         Immutable.sorted(ipv6)));
     }
 
-    private static PictureNames names(boolean here, String subnet) {
+    private static NodeDnsDirectory names(boolean here, String subnet) {
         var spec =
                 new NetworkSpec("shop", "overlay", Immutable.emptyMap(), false, true, Immutable.emptyMap(), List.of());
         var network = new NetworkAssignment(
@@ -102,10 +102,10 @@ class Ipv6NamesTest {
                 Immutable.sorted(Map.of(SHOP, endpoints)),
                 Optional.of(transit(here)),
                 Immutable.sorted(Map.of(SHOP, services)));
-        return new PictureNames(picture, NodeClients.NONE.next(picture));
+        return new NodeDnsDirectory(picture, NodeClients.NONE.next(picture));
     }
 
-    private static String ipv6(PictureNames names, String name) {
+    private static String ipv6(NodeDnsDirectory names, String name) {
         return String.join(
                 " ",
                 names.addresses("shop", name, Optional.empty(), Optional.empty()).orElseThrow().stream()

@@ -88,7 +88,7 @@ final class NodeNetworkTest {
 
     @Test
     void aPortThatLeadsToOtherNodesTooGoesToTheTaskHereAlone() {
-        var own = OwnNode.of(picture().with(HERE).serving(80, HERE, ELSEWHERE).build());
+        var own = LocalPortFilter.of(picture().with(HERE).serving(80, HERE, ELSEWHERE).build());
         assertThat(own.frontends())
                 .singleElement()
                 .satisfies(frontend -> assertThat(frontend.backends())
@@ -106,7 +106,7 @@ final class NodeNetworkTest {
 
     private static List<InetAddress> addresses(PictureBuilder picture) {
         var built = picture.build();
-        return new PictureNames(built, NodeClients.NONE.next(built))
+        return new NodeDnsDirectory(built, NodeClients.NONE.next(built))
                 .addresses("shop", "web", Optional.empty(), Optional.empty())
                 .orElseThrow();
     }

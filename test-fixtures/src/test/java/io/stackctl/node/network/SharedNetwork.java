@@ -160,8 +160,8 @@ final class SharedNetwork {
         commit(new Change.PutSettings(pictures.state().settings().withFormat(format)));
     }
 
-    PictureNames names() {
-        return new PictureNames(picture, clients);
+    NodeDnsDirectory names() {
+        return new NodeDnsDirectory(picture, clients);
     }
 
     /** What a task on the first node gets for a name; empty if the name is unknown. */

@@ -43,7 +43,7 @@ class JoinedContainersTest {
     /** As Docker 28 does, which gives containers any hardware address. */
     @Test
     void tasksOfOtherNodesReachOneWhoseHardwareAddressTheyCannotKnow() throws IOException {
-        var frames = new JoinedFrames(hosts.program("h2", "nft", "nftables"), "test");
+        var frames = new MacRewriteTable(hosts.program("h2", "nft", "nftables"), "test");
         hosts.run("joined", "ip link set eth0 address 0e:11:22:33:44:55");
         assertThat(hosts.ask("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("timeout");
         frames.hold(Map.of(address("10.5.0.240"), "0e:11:22:33:44:55"));

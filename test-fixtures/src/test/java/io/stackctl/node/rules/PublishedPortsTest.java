@@ -88,7 +88,7 @@ class PublishedPortsTest {
         }
         var all = Stream.concat(own.stream(), elsewhere.stream()).toList();
         return new NodeRules(
-                Optional.of(new NodeWays(4789, transit(host), nodes)),
+                Optional.of(new OverlayPaths(4789, transit(host), nodes)),
                 Immutable.sorted(host == 3 ? List.<GuestNetwork>of() : List.of(new GuestNetwork(BRIDGE, SUBNET))),
                 host == 3
                         ? List.of()

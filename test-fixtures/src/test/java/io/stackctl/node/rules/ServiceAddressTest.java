@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Table;
 import io.stackctl.fixtures.Await;
-import io.stackctl.node.conntrack.Connections;
+import io.stackctl.node.conntrack.ConnectionSelector;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Subnet;
@@ -183,7 +183,7 @@ class ServiceAddressTest {
             assertThat(connection.say()).isEqualTo("one 10.5.0.4");
             hosts.run("h1", "ip link set vone down");
             firewall.hold(rules(address("10.5.0.3")));
-            hosts.forget("h1", List.of(Connections.answeredBy(InetAddress.ofLiteral("10.5.0.2"))));
+            hosts.forget("h1", List.of(ConnectionSelector.answeredBy(InetAddress.ofLiteral("10.5.0.2"))));
             assertThat(connection.say()).isEqualTo("ended");
         } finally {
             hosts.run("h1", "ip link set vone up");

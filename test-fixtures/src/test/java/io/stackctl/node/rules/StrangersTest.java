@@ -52,7 +52,7 @@ class StrangersTest {
                 Map.of(address("198.19.0.1"), address("192.0.2.1"), address("198.19.0.2"), address("192.0.2.2")));
         var own = List.of(new Target(address("10.5.0.2"), 80));
         return new NodeRules(
-                Optional.of(new NodeWays(
+                Optional.of(new OverlayPaths(
                         4789, address("198.19.0.1"), nodes, 4788, Immutable.sorted(List.of(ENCRYPTED, ENCRYPTED + 1)))),
                 Immutable.sorted(List.of(
                         new GuestNetwork(BRIDGE, Subnet.parse("10.5.0.0/24").orElseThrow()))),

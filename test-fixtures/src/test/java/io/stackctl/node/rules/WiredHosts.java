@@ -4,7 +4,7 @@ import io.stackctl.fixtures.engine.Commands;
 import io.stackctl.fixtures.lab.Namespaces;
 import io.stackctl.fixtures.lab.NetworkThread;
 import io.stackctl.node.conntrack.ConnectionTable;
-import io.stackctl.node.conntrack.Connections;
+import io.stackctl.node.conntrack.ConnectionSelector;
 import io.stackctl.node.tunnel.HostProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,7 +58,7 @@ final class WiredHosts implements AutoCloseable {
     }
 
     /** Has the kernel there forget these connections. */
-    void forget(String where, List<Connections> connections) {
+    void forget(String where, List<ConnectionSelector> connections) {
         inside(where, () -> {
             try (var table = new ConnectionTable()) {
                 table.forget(connections);

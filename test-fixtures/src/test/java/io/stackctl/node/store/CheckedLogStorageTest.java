@@ -23,8 +23,8 @@ class CheckedLogStorageTest {
         var written = new LogEntry(EntryType.ENTRY_TYPE_DATA);
         written.setId(new LogId(7, 3));
         written.setData(ByteBuffer.allocate(7 << 20));
-        var trouble = new Trouble(new Recorder());
-        var encryption = new LogEncryption(new Sealing(new byte[Sealing.KEY_BYTES]), trouble);
+        var trouble = new FatalErrors(new Recorder());
+        var encryption = new LogEncryption(new DataCipher(new byte[DataCipher.KEY_BYTES]), trouble);
         var log = new CheckedLogStorage(
                 writeOnly(), encryption, trouble, new DiskSpace(folder), () -> {}, new VoterHistory());
         assertThat(log.appendEntry(written)).isTrue();

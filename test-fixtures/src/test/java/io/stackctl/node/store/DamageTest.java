@@ -49,7 +49,7 @@ class DamageTest {
             store.start(recorder);
             long term = recorder.awaitTerm();
             for (int written = 0; written < count; written++) {
-                assertThat(store.propose(Writes.next(store.state()), term)).isInstanceOf(Proposed.Applied.class);
+                assertThat(store.propose(Writes.next(store.state()), term)).isInstanceOf(ProposalOutcome.Applied.class);
             }
             return store.state();
         }

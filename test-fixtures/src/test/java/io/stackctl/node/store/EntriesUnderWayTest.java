@@ -46,7 +46,7 @@ class EntriesUnderWayTest {
             long term = leader.leads().orElseThrow();
             group.network.carry(1 << 20);
             var write = Writes.write(leader.store().state(), 6, new byte[6 << 20]);
-            assertThat(leader.store().propose(write, term)).isInstanceOf(Proposed.Applied.class);
+            assertThat(leader.store().propose(write, term)).isInstanceOf(ProposalOutcome.Applied.class);
             assertThat(leader.leads()).hasValue(term);
         }
     }

@@ -8,7 +8,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.Request;
-import io.stackctl.node.control.request.FoundCluster;
+import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.spec.Subnet;
 import java.time.Duration;
@@ -23,8 +23,8 @@ final class Founding {
 
     private Founding() {}
 
-    static FoundCluster by(Peer founder) {
-        return new FoundCluster(
+    static InitializeCluster by(Peer founder) {
+        return new InitializeCluster(
                 new RequestId("found"),
                 new ClusterId("c1"),
                 founder.node(),

@@ -45,7 +45,7 @@ class FullDiskTest {
                 store.start(recorder);
                 long term = recorder.awaitTerm();
                 assertThat(store.state().revision()).isGreaterThanOrEqualTo(left.revision());
-                assertThat(store.propose(Writes.next(store.state()), term)).isInstanceOf(Proposed.Applied.class);
+                assertThat(store.propose(Writes.next(store.state()), term)).isInstanceOf(ProposalOutcome.Applied.class);
                 assertThat(recorder.fatal).isEmpty();
             }
         }
@@ -60,8 +60,8 @@ class FullDiskTest {
             for (int written = 1; written < 1_000; written++) {
                 var left = store.state();
                 var outcome = store.propose(Writes.write(left, Writes.last(left) + 1, new byte[200_000]), term);
-                if (!(outcome instanceof Proposed.Applied)) {
-                    assertThat(outcome).isInstanceOf(Proposed.Unknown.class);
+                if (!(outcome instanceof ProposalOutcome.Applied)) {
+                    assertThat(outcome).isInstanceOf(ProposalOutcome.Unknown.class);
                     assertThat(recorder.awaitFatal()).hasMessageContaining("is full");
                     return left;
                 }

@@ -43,7 +43,7 @@ class KeyRotationTest {
 
     private static void write(RaftStore store, long term, int count) throws Exception {
         for (int written = 0; written < count; written++) {
-            assertThat(store.propose(Writes.next(store.state()), term)).isInstanceOf(Proposed.Applied.class);
+            assertThat(store.propose(Writes.next(store.state()), term)).isInstanceOf(ProposalOutcome.Applied.class);
         }
     }
 
@@ -248,7 +248,7 @@ class KeyRotationTest {
                     .toList()
                     .getLast()
                     .split(" ", -1)[2];
-            assertThat(HexFormat.of().parseHex(clear)).hasSize(Sealing.KEY_BYTES);
+            assertThat(HexFormat.of().parseHex(clear)).hasSize(DataCipher.KEY_BYTES);
             keys.relock(Optional.of(UnlockKey.create()));
             assertThat(Files.readString(raft.resolve("key")))
                     .startsWith("format 2\nlocked yes\n")
@@ -301,7 +301,7 @@ class KeyRotationTest {
                 "format 2\n",
                 "format 2\nlocked no\n",
                 "format 2\nlocked maybe\nkey 00 00\n",
-                "format 2\nlocked no\nkey 0000000000000000 " + "ab".repeat(Sealing.KEY_BYTES) + "\n",
+                "format 2\nlocked no\nkey 0000000000000000 " + "ab".repeat(DataCipher.KEY_BYTES) + "\n",
                 "format 2\nlocked no\nkey 00 zz\n",
                 "format 2\nlocked yes\nkey 00\n")) {
             Files.writeString(file, damaged);

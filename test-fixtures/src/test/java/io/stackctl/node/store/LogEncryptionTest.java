@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LogEncryptionTest {
     private final Recorder recorder = new Recorder();
     private final LogEncryption encryption =
-            new LogEncryption(new Sealing(new byte[Sealing.KEY_BYTES]), new Trouble(recorder));
+            new LogEncryption(new DataCipher(new byte[DataCipher.KEY_BYTES]), new FatalErrors(recorder));
 
     private static LogEntry entry(long index, String content) {
         var entry = new LogEntry(EntryType.ENTRY_TYPE_DATA);

@@ -60,7 +60,7 @@ class OldDiskTest {
             long term = old.recorder().awaitTerm();
             for (int number = 0; number < 5; number++) {
                 assertThat(old.store().propose(Writes.next(old.store().state()), term))
-                        .isInstanceOf(Proposed.Applied.class);
+                        .isInstanceOf(ProposalOutcome.Applied.class);
             }
             group.network.heal();
             assertThat(old.recorder().awaitFatal()).hasMessageContaining("old copy");

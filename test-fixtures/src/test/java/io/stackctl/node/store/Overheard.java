@@ -16,7 +16,7 @@ record Overheard(Store store, Store.Listener test) implements Store {
     }
 
     @Override
-    public Proposed propose(Transaction transaction, long term) throws InterruptedException {
+    public ProposalOutcome propose(Transaction transaction, long term) throws InterruptedException {
         return store.propose(transaction, term);
     }
 

@@ -9,14 +9,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class ProposalTest {
-    private static final Rehearsal.Passed REHEARSAL =
-            (Rehearsal.Passed) Rehearsal.of(ClusterState.EMPTY, Writes.next(ClusterState.EMPTY));
+    private static final TransactionDryRun.Passed REHEARSAL =
+            (TransactionDryRun.Passed) TransactionDryRun.of(ClusterState.EMPTY, Writes.next(ClusterState.EMPTY));
     private static final Duration PATIENCE = Duration.ofMillis(1);
 
     @Test
     void aDiskThatHangsForLongTakesTheLeadFromNobody() throws InterruptedException {
         var proposal = new Proposal(REHEARSAL);
-        var applied = new Proposed.Applied(new Revision(7));
+        var applied = new ProposalOutcome.Applied(new Revision(7));
         var asked = new AtomicInteger();
 
         var outcome = proposal.await(PATIENCE, () -> {
@@ -32,6 +32,6 @@ class ProposalTest {
 
     @Test
     void theFateOfAProposalWhoseManagerLostTheLeadIsUnknown() throws InterruptedException {
-        assertThat(new Proposal(REHEARSAL).await(PATIENCE, () -> false)).isInstanceOf(Proposed.Unknown.class);
+        assertThat(new Proposal(REHEARSAL).await(PATIENCE, () -> false)).isInstanceOf(ProposalOutcome.Unknown.class);
     }
 }

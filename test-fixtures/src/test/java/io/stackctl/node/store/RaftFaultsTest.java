@@ -165,12 +165,12 @@ class RaftFaultsTest {
             synchronized (member) {
                 var request = new RequestId(value);
                 switch (member.store().propose(transaction(member.store().state(), request), term.get())) {
-                    case Proposed.Applied(var revision) -> {
+                    case ProposalOutcome.Applied(var revision) -> {
                         acknowledged.add(request);
                         history.add(new History.Write(began, history.tick(), revision.value(), value));
                     }
-                    case Proposed.Unknown _ -> history.doubt(value);
-                    case Proposed.Stale _, Proposed.NotLeader _, Proposed.Refused _ -> {}
+                    case ProposalOutcome.Unknown _ -> history.doubt(value);
+                    case ProposalOutcome.Stale _, ProposalOutcome.NotLeader _, ProposalOutcome.Refused _ -> {}
                 }
             }
         }

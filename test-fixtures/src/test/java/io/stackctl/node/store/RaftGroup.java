@@ -146,7 +146,7 @@ final class RaftGroup implements AutoCloseable {
         var request = List.of(new RequestId("found"));
         try {
             var found = new Transaction(state.revision(), Instant.EPOCH, "found", request, changes);
-            return leader.store().propose(found, term.get()) instanceof Proposed.Applied;
+            return leader.store().propose(found, term.get()) instanceof ProposalOutcome.Applied;
         } catch (InterruptedException e) {
             throw new IllegalStateException("nobody interrupts a test", e);
         }
@@ -301,7 +301,7 @@ final class RaftGroup implements AutoCloseable {
         if (term.isEmpty() || Writes.last(state) >= wanted) {
             return Writes.last(state) >= wanted;
         }
-        return leader.store.propose(next.apply(state), term.get()) instanceof Proposed.Applied;
+        return leader.store.propose(next.apply(state), term.get()) instanceof ProposalOutcome.Applied;
     }
 
     /** The state of a member that is sure to know everything. Where too many are away for that, the network heals first. */

@@ -140,7 +140,7 @@ class RaftGroupTest {
                     () -> group.members().stream()
                             .allMatch(member -> member.leads().isEmpty()));
             for (var member : group.members()) {
-                assertThat(member.store().propose(Writes.next(state), 1)).isEqualTo(new Proposed.NotLeader());
+                assertThat(member.store().propose(Writes.next(state), 1)).isEqualTo(new ProposalOutcome.NotLeader());
                 assertThat(member.quorum().awaitFresh(Duration.ofMillis(300))).isFalse();
             }
             group.network.heal();

@@ -51,7 +51,7 @@ class RaftStoreTest {
             for (int written = 0; written < count; written++) {
                 var next = Writes.next(store.state());
                 assertThat(store.propose(next, term))
-                        .isEqualTo(new Proposed.Applied(next.basedOn().next()));
+                        .isEqualTo(new ProposalOutcome.Applied(next.basedOn().next()));
             }
             return store.state();
         }
@@ -177,9 +177,9 @@ class RaftStoreTest {
             store.start(recorder);
             long term = recorder.awaitTerm();
             var first = Writes.next(store.state());
-            assertThat(store.propose(first, term + 1)).isEqualTo(new Proposed.NotLeader());
-            assertThat(store.propose(first, term)).isEqualTo(new Proposed.Applied(new Revision(1)));
-            assertThat(store.propose(first, term)).isEqualTo(new Proposed.Stale(new Revision(0), new Revision(1)));
+            assertThat(store.propose(first, term + 1)).isEqualTo(new ProposalOutcome.NotLeader());
+            assertThat(store.propose(first, term)).isEqualTo(new ProposalOutcome.Applied(new Revision(1)));
+            assertThat(store.propose(first, term)).isEqualTo(new ProposalOutcome.Stale(new Revision(0), new Revision(1)));
             assertThat(store.state().revision()).isEqualTo(new Revision(1));
             assertThat(recorder.applied).containsExactly(first);
         }
@@ -193,15 +193,15 @@ class RaftStoreTest {
             var odd = new Transaction(Revision.ZERO, Instant.EPOCH, "half a character \ud800", List.of(), List.of());
             assertThat(store.propose(odd, term))
                     .isInstanceOfSatisfying(
-                            Proposed.Refused.class,
+                            ProposalOutcome.Refused.class,
                             refused -> assertThat(refused.why()).contains("not valid Unicode"));
             var large = Writes.write(store.state(), 1, new byte[StoreLimits.TRANSACTION_BYTES]);
             assertThat(store.propose(large, term))
                     .isInstanceOfSatisfying(
-                            Proposed.Refused.class,
+                            ProposalOutcome.Refused.class,
                             refused -> assertThat(refused.why()).contains("are allowed"));
             assertThat(store.propose(Writes.next(store.state()), term))
-                    .isEqualTo(new Proposed.Applied(new Revision(1)));
+                    .isEqualTo(new ProposalOutcome.Applied(new Revision(1)));
         }
     }
 
@@ -209,11 +209,11 @@ class RaftStoreTest {
     void beforeTheStartAndAfterTheCloseNothingIsProposed() throws Exception {
         var store = store();
         assertThat(store.state()).isEqualTo(ClusterState.EMPTY);
-        assertThat(store.propose(Writes.next(store.state()), 1)).isEqualTo(new Proposed.NotLeader());
+        assertThat(store.propose(Writes.next(store.state()), 1)).isEqualTo(new ProposalOutcome.NotLeader());
         store.start(recorder);
         long term = recorder.awaitTerm();
         store.close();
-        assertThat(store.propose(Writes.next(ClusterState.EMPTY), term)).isEqualTo(new Proposed.NotLeader());
+        assertThat(store.propose(Writes.next(ClusterState.EMPTY), term)).isEqualTo(new ProposalOutcome.NotLeader());
     }
 
     @Test
@@ -254,7 +254,7 @@ class RaftStoreTest {
     void anotherKeyDoesNotOpenTheLog() throws Exception {
         write(1, SnapshotRule.NORMAL);
         var key = folder.resolve("raft/key");
-        Files.writeString(key, "00".repeat(Sealing.KEY_BYTES));
+        Files.writeString(key, "00".repeat(DataCipher.KEY_BYTES));
         assertRefused(self, "sealed with another key");
     }
 

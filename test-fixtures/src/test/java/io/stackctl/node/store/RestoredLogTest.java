@@ -43,7 +43,7 @@ class RestoredLogTest {
                 assertThat(store.state().revision()).isEqualTo(new Revision(AFTER.value() + start));
                 assertThat(Writes.last(store.state())).isEqualTo(start);
                 assertThat(store.propose(Writes.next(store.state()), term))
-                        .isEqualTo(new Proposed.Applied(new Revision(AFTER.value() + start + 1)));
+                        .isEqualTo(new ProposalOutcome.Applied(new Revision(AFTER.value() + start + 1)));
                 assertThat(store.quorum().orElseThrow().voters()).containsExactly(SELF);
             }
             assertThat(recorder.fatal).isEmpty();

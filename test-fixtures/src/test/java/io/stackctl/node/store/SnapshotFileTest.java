@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotFileTest {
-    private static final byte[] KEY = new byte[Sealing.KEY_BYTES];
+    private static final byte[] KEY = new byte[DataCipher.KEY_BYTES];
 
-    private final SnapshotFile snapshots = new SnapshotFile(new SnapshotSeal(new Sealing(KEY), SnapshotFile.NAME));
+    private final SnapshotFile snapshots = new SnapshotFile(new SnapshotHeader(new DataCipher(KEY), SnapshotFile.NAME));
 
     @TempDir
     private Path folder;

@@ -148,7 +148,7 @@ class StandAloneTest {
             Await.until("it leads", LIMIT, () -> survivor.leads().isPresent());
             long term = survivor.leads().orElseThrow();
             assertThat(survivor.store().propose(Writes.next(survivor.store().state()), term))
-                    .isInstanceOf(Proposed.Applied.class);
+                    .isInstanceOf(ProposalOutcome.Applied.class);
 
             group.network.heal();
             var back = List.of(group.start(1), group.start(2));
@@ -170,7 +170,7 @@ class StandAloneTest {
         try {
             return term.isPresent()
                     && member.store().propose(Writes.next(member.store().state()), term.get())
-                            instanceof Proposed.Applied;
+                            instanceof ProposalOutcome.Applied;
         } catch (InterruptedException e) {
             throw new IllegalStateException("nobody interrupts a test", e);
         }

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoredFormatsTest {
     private static final Path FOLDER = Path.of("src/test/resources/store");
     private static final SnapshotFile SNAPSHOTS =
-            new SnapshotFile(new SnapshotSeal(new Sealing(new byte[Sealing.KEY_BYTES]), SnapshotFile.NAME));
+            new SnapshotFile(new SnapshotHeader(new DataCipher(new byte[DataCipher.KEY_BYTES]), SnapshotFile.NAME));
 
     private static Path entry(int format) {
         return FOLDER.resolve("format-" + format + ".entry");

@@ -40,7 +40,7 @@ final class WriterProcess {
         output.println(wrong.map(why -> "broken " + why).orElse("found " + Writes.last(store.state())));
         while (writes) {
             var outcome = store.propose(Writes.next(store.state()), term);
-            if (!(outcome instanceof Proposed.Applied)) {
+            if (!(outcome instanceof ProposalOutcome.Applied)) {
                 output.println("broken " + outcome);
                 break;
             }

@@ -65,7 +65,7 @@ final class NodeWithTrouble {
         System.out.println("left: " + TunnelDevice.all(NODE));
     }
 
-    private static void attempt(String name, Troubles.Step step) {
+    private static void attempt(String name, FailureCollector.Step step) {
         try {
             step.run();
         } catch (IOException failure) {

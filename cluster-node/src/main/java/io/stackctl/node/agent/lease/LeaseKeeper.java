@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.lease;
 
 import io.stackctl.cluster.TaskKey;
-import io.stackctl.node.agent.thread.News;
+import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.ContainerState.Condition;
@@ -40,7 +40,7 @@ public final class LeaseKeeper implements AutoCloseable {
     /** Tasks that the engine failed to stop. The stop is retried often, but logged only once. */
     private final Set<TaskKey> troubled = ConcurrentHashMap.newKeySet();
 
-    private final News news = new News();
+    private final WakeSignal news = new WakeSignal();
     private final Thread thread;
 
     /**

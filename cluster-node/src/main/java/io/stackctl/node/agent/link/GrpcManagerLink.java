@@ -35,7 +35,7 @@ public final class GrpcManagerLink implements ManagerLink {
 
     @Override
     public Session open() {
-        var arrivals = new Arrivals();
+        var arrivals = new InboundActivityTracer();
         var stub = AgentsGrpc.newBlockingV2Stub(channels.current()).withInterceptors(arrivals);
         return new GrpcSession(stub.session(), arrivals, channels);
     }
@@ -78,7 +78,7 @@ public final class GrpcManagerLink implements ManagerLink {
     }
 
     private record GrpcSession(
-            BlockingClientCall<AgentMessage, ManagerMessage> call, Arrivals arrivals, ManagerChannels channels)
+            BlockingClientCall<AgentMessage, ManagerMessage> call, InboundActivityTracer arrivals, ManagerChannels channels)
             implements Session {
         @Override
         public void send(AgentMessage message) throws LinkBroken, InterruptedException {

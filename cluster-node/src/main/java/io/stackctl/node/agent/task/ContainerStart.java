@@ -8,11 +8,11 @@ import java.util.Optional;
 
 /** Starts a task's container, at most once. Used by one runner thread. */
 final class ContainerStart {
-    private final NodeTools tools;
+    private final TaskRunnerContext tools;
     private final EngineOutage outage;
     private boolean neverRan;
 
-    ContainerStart(NodeTools tools, EngineOutage outage) {
+    ContainerStart(TaskRunnerContext tools, EngineOutage outage) {
         this.tools = tools;
         this.outage = outage;
     }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class EngineWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EngineWatch.class);
 
-    private final NodeTools tools;
+    private final TaskRunnerContext tools;
     private final Listener listener;
     /** The container events that start or end its membership in a network. */
     private static final Set<String> ENDS = Set.of("start", "die");
@@ -50,7 +50,7 @@ public final class EngineWatch implements AutoCloseable {
     }
 
     /** Creates a watch without starting it. */
-    public EngineWatch(NodeTools tools, Listener listener) {
+    public EngineWatch(TaskRunnerContext tools, Listener listener) {
         this.tools = tools;
         this.listener = listener;
         this.thread = Thread.ofVirtual().name("engine-watch").unstarted(this::run);

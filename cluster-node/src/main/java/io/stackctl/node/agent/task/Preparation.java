@@ -2,7 +2,7 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.TaskAddress;
-import io.stackctl.node.docker.ContainerOrder.FileBind;
+import io.stackctl.node.docker.ContainerDefinition.FileBind;
 import io.stackctl.node.docker.ContainerRuntime.Created;
 import io.stackctl.node.docker.FileOwners;
 import io.stackctl.node.docker.Images;
@@ -20,13 +20,13 @@ import java.util.Optional;
 
 /** Prepares a task's networks, image and files, and creates its container. Every step is idempotent. */
 final class Preparation {
-    private final NodeTools tools;
+    private final TaskRunnerContext tools;
     private final Runnable signal;
     private Optional<Images.Pull> pull = Optional.empty();
     private boolean pulled;
 
     /** {@code signal} is called when a wait ends. */
-    Preparation(NodeTools tools, Runnable signal) {
+    Preparation(TaskRunnerContext tools, Runnable signal) {
         this.tools = tools;
         this.signal = signal;
     }
@@ -59,7 +59,7 @@ final class Preparation {
             return new Progress.Waits("pulling image " + container.image());
         }
         var resolvConf =
-                ContainerOrders.resolvConf(task, networks, tools.runtime().resolverDefaults());
+                ContainerDefinitions.resolvConf(task, networks, tools.runtime().resolverDefaults());
         var files = owners(task).of(task.files());
         var template = new TaskTemplate(task, tools.owner().node(), tools.runtime()::describe);
         var contents = new TaskFiles(task, template, tools.contents()::find);
@@ -129,7 +129,7 @@ final class Preparation {
     private Created create(
             TaskAssignment task, List<NetworkAssignment> networks, List<FileBind> binds, TaskTemplate template)
             throws RuntimeFailure, InterruptedException {
-        var order = ContainerOrders.of(task, tools.owner(), networks, binds, template);
+        var order = ContainerDefinitions.of(task, tools.owner(), networks, binds, template);
         var complaint = MountRules.complaint(order.mounts());
         if (complaint.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, complaint.get());

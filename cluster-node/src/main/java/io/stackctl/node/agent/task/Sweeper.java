@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class Sweeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
 
-    private final NodeTools tools;
+    private final TaskRunnerContext tools;
     private final Supplier<SortedSet<String>> known;
     private final Thread thread;
     private boolean allowed;
@@ -36,7 +36,7 @@ public final class Sweeper implements AutoCloseable {
     private OptionalLong due = OptionalLong.empty();
 
     /** {@code known} supplies the IDs of the tasks that have a runner. */
-    public Sweeper(NodeTools tools, Supplier<SortedSet<String>> known) {
+    public Sweeper(TaskRunnerContext tools, Supplier<SortedSet<String>> known) {
         this.tools = tools;
         this.known = known;
         this.thread = Thread.ofVirtual().name("sweeper").unstarted(this::run);

@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
 public final class TaskContainer {
     private static final Logger LOG = LoggerFactory.getLogger(TaskContainer.class);
 
-    private final NodeTools tools;
+    private final TaskRunnerContext tools;
     private volatile Optional<String> id;
     private volatile boolean terminated;
     private Optional<Duration> pausedSince = Optional.empty();
 
     /** {@code recordedId} is the container ID in the task's status from before the daemon restarted. */
-    TaskContainer(NodeTools tools, Optional<String> recordedId) {
+    TaskContainer(TaskRunnerContext tools, Optional<String> recordedId) {
         this.tools = tools;
         this.id = recordedId;
     }

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.task.Inbox.Orders;
-import io.stackctl.node.agent.thread.Pauses;
+import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.RuntimeFailure;
@@ -26,14 +26,14 @@ import java.util.Optional;
 /** Drives one task from assignment to removal on a dedicated thread. */
 public final class TaskRunner implements Runnable {
     private final TaskKey key;
-    private final NodeTools tools;
+    private final TaskRunnerContext tools;
     private final Runnable onRemoved;
     private final Inbox inbox;
     private final Preparation preparation;
-    private final Pauses pauses;
+    private final RetryBackoff pauses;
     private final EngineOutage outage;
-    private final Listening listening;
-    private final MovedName movedName;
+    private final ListeningPortCheck listening;
+    private final StaleImageCheck movedName;
     private final TaskStatusTracker tracker;
     private final TaskContainer own;
     private final ContainerStart start;
@@ -60,7 +60,7 @@ public final class TaskRunner implements Runnable {
      * @param fresh whether the task has never been on this node
      * @param onRemoved called after the task's container is removed
      */
-    public TaskRunner(NodeTools tools, Orders orders, Optional<Status> recorded, boolean fresh, Runnable onRemoved) {
+    public TaskRunner(TaskRunnerContext tools, Orders orders, Optional<Status> recorded, boolean fresh, Runnable onRemoved) {
         this.key = orders.assignment().key();
         this.tools = tools;
         this.onRemoved = onRemoved;
@@ -68,8 +68,8 @@ public final class TaskRunner implements Runnable {
         this.preparation = new Preparation(tools, inbox::signal);
         this.pauses = tools.retry().pauses();
         this.outage = new EngineOutage(tools.processes(), tools.leases().clock(), fresh);
-        this.listening = new Listening(tools);
-        this.movedName = new MovedName(tools);
+        this.listening = new ListeningPortCheck(tools);
+        this.movedName = new StaleImageCheck(tools);
         this.own = new TaskContainer(tools, recorded.flatMap(Status::container));
         this.start = new ContainerStart(tools, outage);
         this.tracker = new TaskStatusTracker(tools.clock(), this::report, recorded);

@@ -7,7 +7,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Trust;
-import io.stackctl.node.control.leader.AnsweringManagers;
+import io.stackctl.node.control.leader.ReachableManagers;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.request.Certificates;
@@ -19,7 +19,7 @@ import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.store.UnlockKey;
 import io.stackctl.node.trust.ExternalAuthority;
 import io.stackctl.node.trust.JoinToken;
-import io.stackctl.node.trust.NextRoot;
+import io.stackctl.node.trust.RootRotationStart;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.DecodeException;
@@ -52,16 +52,16 @@ final class ClusterCalls {
     private final Publisher publisher;
     private final ControlLoop loop;
     private final Certificates certificates;
-    private final ClientCalls clients;
-    private final AnsweringManagers managers;
+    private final ClientCertificateCalls clients;
+    private final ReachableManagers managers;
 
     ClusterCalls(
             NodeId self,
             Publisher publisher,
             ControlLoop loop,
             Certificates certificates,
-            ClientCalls clients,
-            AnsweringManagers managers) {
+            ClientCertificateCalls clients,
+            ReachableManagers managers) {
         this.clients = clients;
         this.managers = managers;
         this.certificates = certificates;
@@ -200,7 +200,7 @@ final class ClusterCalls {
             return rotating(done.get().revision(), now, client(now, message));
         }
         var before = Certificates.trust(publisher.state());
-        var wish = new NextRoot.Wish(
+        var wish = new RootRotationStart.RotationTarget(
                 message.getRoot(), message.getRootKey(), urls(message.getExternalsList(), message.getRoot()));
         try {
             var begun = certificates.next(before).begin(wish);
@@ -212,7 +212,7 @@ final class ClusterCalls {
                     message.hasCertificateLifeSeconds()
                             ? Optional.of(Duration.ofSeconds(message.getCertificateLifeSeconds()))
                             : Optional.empty(),
-                    client.map(Certificates.Made::client))));
+                    client.map(Certificates.IssuedClientCertificate::client))));
             return rotating(revision, begun, client);
         } catch (TrustException refused) {
             throw invalid(refused);
@@ -220,15 +220,15 @@ final class ClusterCalls {
     }
 
     /** Issues a certificate under the new root for a caller whose certificate was issued under the old root. */
-    private Optional<Certificates.Made> client(Trust begun, RotateRootRequest message) throws StatusException {
+    private Optional<Certificates.IssuedClientCertificate> client(Trust begun, RotateRootRequest message) throws StatusException {
         return message.hasClient()
                 ? Optional.of(clients.made(begun, message.getRequestId(), message.getClient()))
                 : Optional.empty();
     }
 
-    private static RotateRootReply rotating(Revision revision, Trust begun, Optional<Certificates.Made> client) {
+    private static RotateRootReply rotating(Revision revision, Trust begun, Optional<Certificates.IssuedClientCertificate> client) {
         var reply = RotateRootReply.newBuilder().setRevision(revision.value()).setRoot(begun.issuingRoot());
-        client.map(ClientCalls::reply).ifPresent(reply::setClient);
+        client.map(ClientCertificateCalls::reply).ifPresent(reply::setClient);
         return reply.build();
     }
 

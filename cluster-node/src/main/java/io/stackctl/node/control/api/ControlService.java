@@ -5,7 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.node.control.leader.AnsweringManagers;
+import io.stackctl.node.control.leader.ReachableManagers;
 import io.stackctl.node.control.leader.Forwarding;
 import io.stackctl.node.control.leader.LeaderAddress;
 import io.stackctl.node.control.logs.TaskLogs;
@@ -101,13 +101,13 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     private final TaskLogs logs;
     private final StackLocks locks;
     private final ClusterCalls cluster;
-    private final ClientCalls clients;
+    private final ClientCertificateCalls clients;
     private final ServiceCalls services;
     private final ContentCalls contents;
     private final NetworkCalls networks;
     private final Diagnosis diagnosis;
     private final LeaderAddress leader;
-    private final AnsweringManagers managers;
+    private final ReachableManagers managers;
 
     public ControlService(
             NodeId self,
@@ -119,7 +119,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             StackLocks locks,
             Certificates certificates,
             Diagnosis diagnosis,
-            AnsweringManagers managers,
+            ReachableManagers managers,
             PortCheck ports) {
         this.managers = managers;
         this.leader = leader;
@@ -134,7 +134,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         this.services = new ServiceCalls(publisher, loop, digests, parts, ports);
         this.contents = new ContentCalls(publisher, loop, parts);
         this.networks = new NetworkCalls(publisher, loop, parts);
-        this.clients = new ClientCalls(publisher, loop, certificates, InstantSource.system());
+        this.clients = new ClientCertificateCalls(publisher, loop, certificates, InstantSource.system());
         this.cluster = new ClusterCalls(self, publisher, loop, certificates, clients, managers);
     }
 
@@ -249,7 +249,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void awaitRevision(AwaitRevisionRequest message, StreamObserver<AwaitRevisionReply> observer) {
-        Replies.answer(observer, () -> NewerRevision.await(publisher, message));
+        Replies.answer(observer, () -> RevisionLongPoll.await(publisher, message));
     }
 
     @Override

@@ -26,7 +26,7 @@ final class DeployReplies {
             StackRequests.Deployed deployed, String stack, UncheckedImages unchecked, ClusterState after) {
         var reply =
                 reply(deployed).toBuilder().addAllWarnings(unchecked.warnings()).addAllUnchecked(unchecked.services());
-        deployed.plan().ifPresent(plan -> reply.addAllWarnings(KeptTasks.warnings(after, plan)));
+        deployed.plan().ifPresent(plan -> reply.addAllWarnings(UnchangedTaskWarnings.warnings(after, plan)));
         DataPathWarning.warning(after, stack).ifPresent(reply::addWarnings);
         return reply.build();
     }
@@ -66,7 +66,7 @@ final class DeployReplies {
         return PlanCodec.toMessage(plan).toBuilder()
                 .addAllWarnings(unchecked.warnings())
                 .addAllWarnings(plan.warnings())
-                .addAllWarnings(KeptTasks.warnings(now, plan))
+                .addAllWarnings(UnchangedTaskWarnings.warnings(now, plan))
                 .addAllUnchecked(unchecked.services())
                 .build();
     }

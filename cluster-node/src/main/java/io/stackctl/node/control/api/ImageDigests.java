@@ -57,7 +57,7 @@ public final class ImageDigests {
                         .filter(service -> !running.containsKey(service.name()))
                         .filter(service -> worthAsking(service, state))
                         .toList();
-        var answers = RegistryAnswers.of(registry, asked, logins);
+        var answers = RegistryLookups.of(registry, asked, logins);
         var services = new ArrayList<ServiceSpec>();
         for (var service : stack.services()) {
             services.add(Optional.ofNullable(running.get(service.name()))
@@ -70,11 +70,11 @@ public final class ImageDigests {
     /** Returns the service with its image pinned to a digest, if the registry provides one. */
     Resolved<ServiceSpec> resolved(ServiceSpec service, ClusterState state, RequestLogins logins) {
         var asked = worthAsking(service, state) ? List.of(service) : List.<ServiceSpec>of();
-        var answers = RegistryAnswers.of(registry, asked, logins);
+        var answers = RegistryLookups.of(registry, asked, logins);
         return new Resolved<>(pinned(service, answers, state), UncheckedImages.of(asked, answers));
     }
 
-    private static ServiceSpec pinned(ServiceSpec service, RegistryAnswers answers, ClusterState state) {
+    private static ServiceSpec pinned(ServiceSpec service, RegistryLookups answers, ClusterState state) {
         var container = service.container();
         var found = answers.found().get(container.image());
         if (found == null || container.pull() == PullPolicy.NEVER) {

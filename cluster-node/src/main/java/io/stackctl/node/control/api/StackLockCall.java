@@ -53,10 +53,10 @@ final class StackLockCall implements Runnable {
     }
 
     private void follow() throws InterruptedException {
-        Optional<StackLocks.Standing> told = Optional.empty();
+        Optional<StackLocks.ClaimStatus> told = Optional.empty();
         while (!outbox.over()) {
             var now = locks.standing(claim);
-            if (now instanceof StackLocks.Standing.Over) {
+            if (now instanceof StackLocks.ClaimStatus.Over) {
                 return;
             }
             if (!told.equals(Optional.of(now)) && !outbox.send(reply(now), Limits.SEND_WAIT)) {
@@ -67,11 +67,11 @@ final class StackLockCall implements Runnable {
         }
     }
 
-    private LockStacksReply reply(StackLocks.Standing standing) {
+    private LockStacksReply reply(StackLocks.ClaimStatus standing) {
         return switch (standing) {
-            case StackLocks.Standing.Waits(var holder) ->
+            case StackLocks.ClaimStatus.Waits(var holder) ->
                 LockStacksReply.newBuilder().setWaitsFor(holder.toMessage()).build();
-            case StackLocks.Standing.Granted(), StackLocks.Standing.Over() ->
+            case StackLocks.ClaimStatus.Granted(), StackLocks.ClaimStatus.Over() ->
                 LockStacksReply.newBuilder().setHeld(true).build();
         };
     }

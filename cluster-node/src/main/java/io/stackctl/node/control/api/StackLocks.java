@@ -34,13 +34,13 @@ import java.util.function.Supplier;
  */
 public final class StackLocks {
     /** The status of a claim. */
-    sealed interface Standing {
-        record Waits(LockHolder holder) implements Standing {}
+    sealed interface ClaimStatus {
+        record Waits(LockHolder holder) implements ClaimStatus {}
 
-        record Granted() implements Standing {}
+        record Granted() implements ClaimStatus {}
 
         /** The claim was released, or this manager is no longer the leader. */
-        record Over() implements Standing {}
+        record Over() implements ClaimStatus {}
     }
 
     /**
@@ -118,21 +118,21 @@ public final class StackLocks {
         return same;
     }
 
-    Standing standing(Claim claim) {
+    ClaimStatus standing(Claim claim) {
         mutex.lock();
         try {
             forgetOtherTerms();
             if (!claim.equals(claims.get(claim.token()))) {
-                return new Standing.Over();
+                return new ClaimStatus.Over();
             }
-            return inTheWay(claim).<Standing>map(Standing.Waits::new).orElseGet(Standing.Granted::new);
+            return inTheWay(claim).<ClaimStatus>map(ClaimStatus.Waits::new).orElseGet(ClaimStatus.Granted::new);
         } finally {
             mutex.unlock();
         }
     }
 
     /** Waits until the claim's status differs from {@code seen}, or until the timeout. */
-    void await(Claim claim, Standing seen, Duration limit) throws InterruptedException {
+    void await(Claim claim, ClaimStatus seen, Duration limit) throws InterruptedException {
         long left = limit.toNanos();
         mutex.lockInterruptibly();
         try {

@@ -21,7 +21,7 @@ record UncheckedImages(List<String> services, List<String> warnings) {
         warnings = List.copyOf(warnings);
     }
 
-    static UncheckedImages of(List<ServiceSpec> asked, RegistryAnswers answers) {
+    static UncheckedImages of(List<ServiceSpec> asked, RegistryLookups answers) {
         var services = new ArrayList<String>();
         var warnings = new ArrayList<String>();
         answers.refused().forEach((image, reason) -> {

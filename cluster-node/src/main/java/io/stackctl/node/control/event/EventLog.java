@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.event.ClusterEvent;
 import io.stackctl.node.control.containment.Quarantines;
-import io.stackctl.node.metrics.ManagerMeasures.Happening;
+import io.stackctl.node.metrics.ManagerMetricsSnapshot.EventKey;
 import io.stackctl.node.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class EventLog implements Store.Listener {
     private final Condition more = lock.newCondition();
     private final List<ClusterEvent> events = new ArrayList<>();
     /** Event counts since the manager started, including discarded events. */
-    private final Map<Happening, Long> counts = new HashMap<>();
+    private final Map<EventKey, Long> counts = new HashMap<>();
     /** The sequence number of the oldest retained event, counted from the manager's start. */
     private long first;
 
@@ -46,7 +46,7 @@ public final class EventLog implements Store.Listener {
         try {
             events.addAll(happened);
             happened.forEach(event -> counts.merge(
-                    new Happening(event.type().name().toLowerCase(Locale.ROOT), event.action()), 1L, Long::sum));
+                    new EventKey(event.type().name().toLowerCase(Locale.ROOT), event.action()), 1L, Long::sum));
             forget();
             more.signalAll();
         } finally {
@@ -68,7 +68,7 @@ public final class EventLog implements Store.Listener {
     }
 
     /** Returns the event counts since the manager started, by type and action. */
-    public Map<Happening, Long> counts() {
+    public Map<EventKey, Long> counts() {
         lock.lock();
         try {
             return Map.copyOf(counts);

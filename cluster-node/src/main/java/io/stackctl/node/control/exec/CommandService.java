@@ -12,12 +12,12 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Task;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
-import io.stackctl.node.control.request.NoteUse;
+import io.stackctl.node.control.request.RecordTaskAccess;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.AgentSession;
 import io.stackctl.node.control.session.CommandBroker;
-import io.stackctl.node.control.session.CommandPassage;
+import io.stackctl.node.control.session.CommandRelay;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ExecInput;
@@ -64,12 +64,12 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
     private final class Incoming implements StreamObserver<ExecInput> {
         private final String id = ids.next();
         private final String who;
-        private final CommandPassage passage;
+        private final CommandRelay passage;
         private boolean started;
 
         Incoming(ServerCallStreamObserver<ExecOutput> client, String who) {
             this.who = who;
-            this.passage = new CommandPassage(client, () -> broker.forget(id));
+            this.passage = new CommandRelay(client, () -> broker.forget(id));
             client.disableAutoRequest();
             client.setOnReadyHandler(passage::more);
             client.setOnCancelHandler(this::gone);
@@ -126,7 +126,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                     case USE_NOT_SET, LOOK, WATCH -> "exec";
                 };
                 LOG.info("{}: {} in task {}", who, use, task.id());
-                var _ = loop.ask(new NoteUse(new RequestId(id), task.key(), use, "by " + who));
+                var _ = loop.ask(new RecordTaskAccess(new RequestId(id), task.key(), use, "by " + who));
             }
             return task;
         }

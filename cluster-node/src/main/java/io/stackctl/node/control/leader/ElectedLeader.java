@@ -2,7 +2,7 @@ package io.stackctl.node.control.leader;
 
 import io.grpc.Channel;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.node.limits.Looks;
+import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.store.transport.PeerChannels;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +17,7 @@ public final class ElectedLeader implements Forwarding.Leaders {
 
     /** The pause between two checks for a leader. */
     public interface Pause {
-        Pause REAL = () -> TimeUnit.NANOSECONDS.sleep(Looks.LEADER.toNanos());
+        Pause REAL = () -> TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
 
         void take() throws InterruptedException;
     }

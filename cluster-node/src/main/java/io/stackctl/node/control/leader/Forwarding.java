@@ -12,7 +12,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Caller;
-import io.stackctl.wire.MetadataRoom;
+import io.stackctl.wire.MetadataLimit;
 import io.stackctl.wire.ReaderFormat;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets any manager accept any call. Reads are served locally; see {@link Reads}. A follower forwards other calls to the
+ * Lets any manager accept any call. Reads are served locally; see {@link ReadRouter}. A follower forwards other calls to the
  * leader unchanged, with the caller's identity, and relays the responses. A call is forwarded only once: if the leader
  * has changed in the meantime, the caller is told to retry.
  */
@@ -37,7 +37,7 @@ public final class Forwarding implements ServerInterceptor {
     private final NodeId self;
     private final BooleanSupplier leads;
     private final Leaders leaders;
-    private final Optional<Reads> reads;
+    private final Optional<ReadRouter> reads;
     private final ForwardedCaller callers;
 
     /** Finds the leader. */
@@ -60,7 +60,7 @@ public final class Forwarding implements ServerInterceptor {
      * @param reads the calls that this manager serves locally; empty for none
      */
     public Forwarding(
-            NodeId self, BooleanSupplier leads, Leaders leaders, Optional<Reads> reads, ForwardedCaller callers) {
+            NodeId self, BooleanSupplier leads, Leaders leaders, Optional<ReadRouter> reads, ForwardedCaller callers) {
         this.callers = callers;
         this.self = self;
         this.leads = leads;
@@ -98,16 +98,16 @@ public final class Forwarding implements ServerInterceptor {
 
     /** Blocks the call's own thread while waiting for a quorum. */
     private <Q, R> ServerCall.Listener<Q> read(
-            Reads known, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+            ReadRouter known, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         try {
             return switch (known.way(call.getMethodDescriptor().getFullMethodName(), headers)) {
-                case Reads.Way.ByLeader() -> decide(call, headers, next, null);
-                case Reads.Way.Here(var added) -> {
+                case ReadRouter.ReadRoute.ByLeader() -> decide(call, headers, next, null);
+                case ReadRouter.ReadRoute.Here(var added) -> {
                     // The caller was authorized against the state from before the quorum check, so check again.
                     var caller = callers.checked(Caller.current());
                     yield Contexts.interceptCall(context(self, caller), withHeaders(call, added), headers, next);
                 }
-                case Reads.Way.Refused(var why) -> refuse(call, why);
+                case ReadRouter.ReadRoute.Refused(var why) -> refuse(call, why);
             };
         } catch (StatusException refused) {
             return refuse(call, refused);
@@ -153,7 +153,7 @@ public final class Forwarding implements ServerInterceptor {
         passed.put(FORWARDED, self.value());
         ForwardedCaller.name(Caller.current(), passed);
         ReaderFormat.passOn(headers, passed);
-        MetadataRoom.passOn(headers, passed);
+        MetadataLimit.passOn(headers, passed);
         var relay = new Relay<>(call, passed);
         Thread.ofVirtual().name("forward").start(() -> connect(relay));
         return relay;

@@ -1,6 +1,6 @@
 package io.stackctl.node.control.leader;
 
-import io.stackctl.node.limits.Looks;
+import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.store.Quorum;
 import java.time.Duration;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class Freshness implements AutoCloseable {
             if (System.nanoTime() - end >= 0) {
                 return false;
             }
-            TimeUnit.NANOSECONDS.sleep(Looks.LEADER.toNanos());
+            TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
         }
     }
 
@@ -73,7 +73,7 @@ public final class Freshness implements AutoCloseable {
         try {
             while (true) {
                 var _ = asked();
-                TimeUnit.NANOSECONDS.sleep(Looks.FRESH.toNanos());
+                TimeUnit.NANOSECONDS.sleep(PollIntervals.FRESH.toNanos());
             }
         } catch (InterruptedException _) {
             // The manager is stopping.

@@ -5,7 +5,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.node.limits.DisasterLimits;
-import io.stackctl.node.limits.Looks;
+import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.Quorum;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public final class Recovery {
                 }
                 throw refused(healthy(now));
             }
-            TimeUnit.NANOSECONDS.sleep(Looks.LEADER.toNanos());
+            TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
         }
         switch (now.standAlone()) {
             case Quorum.Voted.Done() -> {}

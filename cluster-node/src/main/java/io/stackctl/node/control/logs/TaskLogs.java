@@ -47,7 +47,7 @@ public final class TaskLogs {
     /** Runs until the logs end or the client disconnects. Unavailable logs are reported as warning lines. */
     public void serve(LogsRequest request, Outbox<LogLine> client) {
         var term = leadership.get();
-        try (var reading = new LogReading(agents, broker, ids, request.getOptions(), request.getReadList())) {
+        try (var reading = new LogAggregator(agents, broker, ids, request.getOptions(), request.getReadList())) {
             var state = publisher.state();
             reading.ask(state, targets(state, request));
             while (!client.over() && (request.getOptions().getFollow() || !reading.over())) {
@@ -92,7 +92,7 @@ public final class TaskLogs {
     }
 
     /** Checks for lost nodes and, when following, for new tasks. */
-    private void look(LogsRequest request, LogReading reading) throws InterruptedException {
+    private void look(LogsRequest request, LogAggregator reading) throws InterruptedException {
         var state = publisher.state();
         boolean more = request.getOptions().getFollow() || reading.awaits();
         reading.look(state);

@@ -3,7 +3,7 @@ package io.stackctl.node.control.loop;
 import io.stackctl.cluster.Ids;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.node.measure.Durations;
+import io.stackctl.node.measure.DurationHistogram;
 import io.stackctl.node.store.Store;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,8 +42,8 @@ public final class ControlLoop implements AutoCloseable {
     private final Quarantines quarantines;
     private final BlockingQueue<Message> queue = new ArrayBlockingQueue<>(LoopLimits.CONTROL_QUEUE);
     private final Thread thread;
-    private final Durations turns = new Durations();
-    private final Durations writes = new Durations();
+    private final DurationHistogram turns = new DurationHistogram();
+    private final DurationHistogram writes = new DurationHistogram();
     private volatile CompletableFuture<Void> elected = new CompletableFuture<>();
     private volatile OptionalLong term = OptionalLong.empty();
     private volatile boolean closed;
@@ -120,12 +120,12 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     /** The histogram of turn durations. */
-    public Durations.Counted turnTimes() {
+    public DurationHistogram.Counted turnTimes() {
         return turns.counted();
     }
 
     /** The histogram of Raft commit durations. */
-    public Durations.Counted writeTimes() {
+    public DurationHistogram.Counted writeTimes() {
         return writes.counted();
     }
 

@@ -11,8 +11,8 @@ import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.Culprits;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.limits.NodeLimits;
-import io.stackctl.node.measure.Durations;
-import io.stackctl.node.store.Proposed;
+import io.stackctl.node.measure.DurationHistogram;
+import io.stackctl.node.store.ProposalOutcome;
 import io.stackctl.node.store.Store;
 import io.stackctl.reconcile.NodeLag;
 import io.stackctl.reconcile.Teardown;
@@ -51,9 +51,9 @@ final class Leadership {
     private final RequestPlanner requests;
     private final boolean safeMode;
     private final Ids ids;
-    private final Durations writes;
+    private final DurationHistogram writes;
 
-    private final SmallerTurns parts = new SmallerTurns();
+    private final RetryBatches parts = new RetryBatches();
     /** After a rejected turn, the leader's own changes are proposed separately. */
     private boolean apart;
 
@@ -72,7 +72,7 @@ final class Leadership {
             Quarantines quarantines,
             Optional<SafeMode> safeMode,
             Ids ids,
-            Durations writes) {
+            DurationHistogram writes) {
         this.quarantines = quarantines;
         this.requests = new RequestPlanner(quarantines, safeMode);
         this.safeMode = safeMode.isPresent();
@@ -207,7 +207,7 @@ final class Leadership {
         if (safeMode) {
             return;
         }
-        turn.add("all managers support a newer log format", Formats.changes(turn.draft()));
+        turn.add("all managers support a newer log format", LogFormatSelector.changes(turn.draft()));
         turn.add("assign transit addresses", TransitAddresses.changes(turn.draft()));
         turn.add("liveness", liveness.changes(turn.draft(), clock.now()));
         turn.add(
@@ -259,14 +259,14 @@ final class Leadership {
                 turn.add("node changed", NodeReports.described(turn.draft(), node, description, clock.now()));
             case Message.Certified(var node, var root) ->
                 turn.add("certificate of " + node, RootRotation.certified(turn.draft(), node, root));
-            case Message.Parted(var node, var session, var back, var silence) ->
+            case Message.SessionEnded(var node, var session, var back, var silence) ->
                 liveness.parted(node, session, back, clock.now().minus(silence))
                         .ifPresent(backBy -> turn.add(
                                 "node " + node + " is stopping",
                                 NodeReports.stopped(turn.draft(), node, backBy, clock.now())));
             case Message.Fence(var reached) -> turn.whenDone((_, _) -> reached.run());
             case Message.Probed(var node, var answer) -> liveness.probed(node, answer, clock.now());
-            case Message.Followed(var node, var revision) -> liveness.followed(node, revision);
+            case Message.RevisionApplied(var node, var revision) -> liveness.followed(node, revision);
             case Message.LeaderStarted _, Message.LeaderStopped _ ->
                 throw new IllegalStateException("leader changes must be handled by the control loop");
         }
@@ -320,17 +320,17 @@ final class Leadership {
         var proposed = store.propose(transaction, term);
         writes.since(begun);
         switch (proposed) {
-            case Proposed.Applied(var revision) -> {
+            case ProposalOutcome.Applied(var revision) -> {
                 LOG.info("revision {}: {} ({} changes)", revision, transaction.reason(), turn.size());
                 turn.applied(revision);
             }
-            case Proposed.Refused(var why) -> {
+            case ProposalOutcome.Refused(var why) -> {
                 return Optional.of(why);
             }
-            case Proposed.Stale(var expected, var actual) ->
+            case ProposalOutcome.Stale(var expected, var actual) ->
                 lose(turn, "another leader wrote revision " + actual + " where " + expected + " was expected");
-            case Proposed.NotLeader() -> lose(turn, "this manager is no longer the leader");
-            case Proposed.Unknown(var why) -> lose(turn, why);
+            case ProposalOutcome.NotLeader() -> lose(turn, "this manager is no longer the leader");
+            case ProposalOutcome.Unknown(var why) -> lose(turn, why);
         }
         return Optional.empty();
     }

@@ -46,13 +46,13 @@ public sealed interface Message {
      *     leaving
      * @param silence how long the node had been silent before the session ended
      */
-    record Parted(NodeId node, long session, Optional<Duration> back, Duration silence) implements OfNode {}
+    record SessionEnded(NodeId node, long session, Optional<Duration> back, Duration silence) implements OfNode {}
 
     /** The result of probing the port of a node that has no session. */
     record Probed(NodeId node, ProbeResult answer) implements OfNode {}
 
     /** A node has applied this revision to its DNS and load balancing. */
-    record Followed(NodeId node, Revision revision) implements OfNode {}
+    record RevisionApplied(NodeId node, Revision revision) implements OfNode {}
 
     /** A barrier: {@code reached} runs once all earlier messages have been committed or discarded. */
     record Fence(Runnable reached) implements Message {}

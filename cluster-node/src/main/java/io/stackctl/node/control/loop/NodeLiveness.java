@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 final class NodeLiveness {
     private final Instant since;
-    private final TreeMap<NodeId, Seat> seats = new TreeMap<>();
+    private final TreeMap<NodeId, LivenessRecord> seats = new TreeMap<>();
 
     /**
      * The leader's liveness record for a node.
@@ -32,7 +32,7 @@ final class NodeLiveness {
      * @param heard when the last message from the node was received
      * @param lived when the host was last known to be up
      */
-    private record Seat(
+    private record LivenessRecord(
             long session,
             boolean connected,
             Optional<Duration> back,
@@ -40,13 +40,13 @@ final class NodeLiveness {
             Instant heard,
             Instant lived,
             Revision applied) {
-        Seat probed(ProbeResult answer, Instant now) {
+        LivenessRecord probed(ProbeResult answer, Instant now) {
             var life = answer == ProbeResult.REFUSED ? now : lived;
-            return new Seat(session, connected, back, Optional.of(answer), heard, life, applied);
+            return new LivenessRecord(session, connected, back, Optional.of(answer), heard, life, applied);
         }
 
-        Seat following(Revision revision) {
-            return new Seat(session, connected, back, probe, heard, lived, revision);
+        LivenessRecord following(Revision revision) {
+            return new LivenessRecord(session, connected, back, probe, heard, lived, revision);
         }
     }
 
@@ -55,7 +55,7 @@ final class NodeLiveness {
     }
 
     void joined(NodeId node, long session, Instant now) {
-        seats.put(node, new Seat(session, true, Optional.empty(), Optional.empty(), now, now, Revision.ZERO));
+        seats.put(node, new LivenessRecord(session, true, Optional.empty(), Optional.empty(), now, now, Revision.ZERO));
     }
 
     /**
@@ -70,7 +70,7 @@ final class NodeLiveness {
             return Optional.empty();
         }
         var time = back.map(NodeLiveness::granted);
-        seats.put(node, new Seat(session, false, time, Optional.empty(), heard, heard, seat.applied));
+        seats.put(node, new LivenessRecord(session, false, time, Optional.empty(), heard, heard, seat.applied));
         return time.filter(Duration::isPositive).map(heard::plus);
     }
 
@@ -87,7 +87,7 @@ final class NodeLiveness {
      */
     void probed(NodeId node, ProbeResult answer, Instant now) {
         var seat = seats.getOrDefault(
-                node, new Seat(0, false, Optional.empty(), Optional.empty(), since, since, Revision.ZERO));
+                node, new LivenessRecord(0, false, Optional.empty(), Optional.empty(), since, since, Revision.ZERO));
         if (!seat.connected) {
             seats.put(node, seat.probed(answer, now));
         }
@@ -102,7 +102,7 @@ final class NodeLiveness {
 
     /** Returns the revision that a node has applied, or empty if it has no session. */
     Optional<Revision> applied(NodeId node) {
-        return Optional.ofNullable(seats.get(node)).filter(Seat::connected).map(Seat::applied);
+        return Optional.ofNullable(seats.get(node)).filter(LivenessRecord::connected).map(LivenessRecord::applied);
     }
 
     Observed observed(Instant now) {
@@ -123,7 +123,7 @@ final class NodeLiveness {
                 break;
             }
             var seat = seat(node);
-            boolean connected = seat.map(Seat::connected).orElse(false);
+            boolean connected = seat.map(LivenessRecord::connected).orElse(false);
             if (connected && node.status().state() != Node.State.READY) {
                 changes.add(put(node, Node.State.READY, "", now));
             } else if (!connected
@@ -140,12 +140,12 @@ final class NodeLiveness {
         return state.nodes()
                 .values()
                 .filter(node -> node.status().state() != Node.State.DOWN)
-                .filter(node -> !seat(node).map(Seat::connected).orElse(false))
+                .filter(node -> !seat(node).map(LivenessRecord::connected).orElse(false))
                 .map(node -> downAt(state, node, seat(node)))
                 .min(Instant::compareTo);
     }
 
-    private Optional<Seat> seat(Node node) {
+    private Optional<LivenessRecord> seat(Node node) {
         return Optional.ofNullable(seats.get(node.id()));
     }
 
@@ -154,21 +154,21 @@ final class NodeLiveness {
      * its host becomes unreachable. A daemon that vanished unannounced gets a grace period only while its host refuses
      * connections to the port, which shows that the host is up.
      */
-    private Instant downAt(ClusterState state, Node node, Optional<Seat> seat) {
+    private Instant downAt(ClusterState state, Node node, Optional<LivenessRecord> seat) {
         boolean met = seat.map(known -> known.session > 0).orElse(false);
         var heard = met ? seat.orElseThrow().heard : later(node.createdAt(), since);
-        var back = seat.flatMap(Seat::back);
+        var back = seat.flatMap(LivenessRecord::back);
         if (back.map(Duration::isZero).orElse(false)) {
             return heard;
         }
         var usual = usual(state, met);
-        var silent = later(heard, seat.map(Seat::lived).orElse(heard)).plus(usual);
+        var silent = later(heard, seat.map(LivenessRecord::lived).orElse(heard)).plus(usual);
         // A shutdown announced to the previous leader still applies.
         var goodbye = back.map(heard::plus).or(node.status()::backBy);
         var unknown = goodbye.isPresent() ? ProbeResult.OPENED : ProbeResult.SILENCE;
         // A running daemon that has not connected to this leader yet is still searching for it.
-        boolean looking = !met && seat.flatMap(Seat::probe).isPresent();
-        return switch (seat.flatMap(Seat::probe).orElse(unknown)) {
+        boolean looking = !met && seat.flatMap(LivenessRecord::probe).isPresent();
+        return switch (seat.flatMap(LivenessRecord::probe).orElse(unknown)) {
             case SILENCE -> silent;
             case OPENED ->
                 later(later(silent, goodbye.orElse(silent)), looking ? heard.plus(NodeLimits.MEET_LEADER) : heard);

@@ -9,7 +9,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.node.control.containment.Activity;
-import io.stackctl.node.control.containment.ContainedPictures;
+import io.stackctl.node.control.containment.ContainedNodeStates;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.store.Store;
 import io.stackctl.view.Comparisons;
@@ -38,10 +38,10 @@ public final class Publisher implements Store.Listener {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
     private volatile Pictures pictures = Pictures.of(ClusterState.EMPTY);
-    private final Comparisons comparisons = new LatestComparisons();
+    private final Comparisons comparisons = new ComparisonCache();
     private volatile Entering entering = Entering.NONE;
     private volatile boolean closed;
-    private final ContainedPictures derived;
+    private final ContainedNodeStates derived;
 
     /** False while {@link #pictures} holds only the state: in safe mode, or after a bug that belongs to no service. */
     private volatile boolean assigning;
@@ -51,7 +51,7 @@ public final class Publisher implements Store.Listener {
 
     public Publisher(ControlLoop loop) {
         this.loop = loop;
-        this.derived = new ContainedPictures(loop.quarantines());
+        this.derived = new ContainedNodeStates(loop.quarantines());
         this.assigning = !loop.inSafeMode();
     }
 

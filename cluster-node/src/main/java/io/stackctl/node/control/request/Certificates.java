@@ -12,12 +12,12 @@ import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.ExternalAuthority;
 import io.stackctl.node.trust.Issuer;
 import io.stackctl.node.trust.JoinToken;
-import io.stackctl.node.trust.NextRoot;
+import io.stackctl.node.trust.RootRotationStart;
 import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.Operator;
 import io.stackctl.node.trust.Subject;
-import io.stackctl.node.trust.ToolServer;
+import io.stackctl.node.trust.DockerApiServerSubject;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.proto.IssuedCertificate;
@@ -61,8 +61,8 @@ public final class Certificates {
     }
 
     /** Prepares a root certificate rotation. */
-    public NextRoot next(Trust trust) {
-        return new NextRoot(trust, own.get(), clock.instant());
+    public RootRotationStart next(Trust trust) {
+        return new RootRotationStart(trust, own.get(), clock.instant());
     }
 
     public IssuedCertificate issue(NodeId id, byte[] signingRequest) throws StatusException {
@@ -101,7 +101,7 @@ public final class Certificates {
      * @param trust provides the signing CA
      * @param life the lifetime from now; a certificate from an external CA may expire earlier
      */
-    public Made client(Trust trust, ClientId id, String name, byte[] signingRequest, Duration life)
+    public IssuedClientCertificate client(Trust trust, ClientId id, String name, byte[] signingRequest, Duration life)
             throws StatusException {
         var cluster = state.get().settings().id().orElseThrow();
         var now = clock.instant();
@@ -111,17 +111,17 @@ public final class Certificates {
             var end = now.plus(life).truncatedTo(ChronoUnit.SECONDS);
             var client = new Trust.Client(
                     id, name, now, ends.isBefore(end) ? ends : end, JoinToken.digestInHex(trust.issuingRoot()));
-            return new Made(client, chain, trust.believed(), cluster);
+            return new IssuedClientCertificate(client, chain, trust.believed(), cluster);
         } catch (TrustException refused) {
             throw Status.INVALID_ARGUMENT.withDescription(refused.getMessage()).asException();
         }
     }
 
     /** A client certificate with its chain, and the root certificates to trust, as PEM. */
-    public record Made(Trust.Client client, String chain, String roots, ClusterId cluster) {}
+    public record IssuedClientCertificate(Trust.Client client, String chain, String roots, ClusterId cluster) {}
 
     /** Issues a server certificate for the remote Docker Engine API. Returns it with its chain, as PEM. */
-    public String server(ToolServer server, byte[] signingRequest) throws StatusException, TrustException {
+    public String server(DockerApiServerSubject server, byte[] signingRequest) throws StatusException, TrustException {
         var trust = trust(state.get());
         return issued(trust, issuer -> issuer.issue(signingRequest, server, trust.certificateLife(), clock.instant()));
     }

@@ -169,12 +169,12 @@ public final class ClusterRequests {
                         Refusal.Kind.CONFLICT,
                         "the swarm's root certificate was changed concurrently; check it and try again"));
             }
-            var tooMany = client.flatMap(_ -> ClientRequests.tooMany(now, context));
+            var tooMany = client.flatMap(_ -> ClientCertificateRequests.tooMany(now, context));
             if (tooMany.isPresent()) {
                 return new Planned.Refused<>(tooMany.get());
             }
             var rotating = now.with(begun.rotation()).withExternals(begun.externals());
-            var next = client.map(own -> ClientRequests.with(rotating, own, context))
+            var next = client.map(own -> ClientCertificateRequests.with(rotating, own, context))
                     .orElse(rotating);
             return new Planned.Accepted<>(
                     List.of(new Change.PutTrust(

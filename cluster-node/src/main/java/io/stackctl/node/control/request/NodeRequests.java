@@ -9,7 +9,7 @@ import io.stackctl.cluster.NodesNamed;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.loop.ContentBudget;
-import io.stackctl.node.control.loop.Formats;
+import io.stackctl.node.control.loop.LogFormatSelector;
 import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.limits.DisasterLimits;
@@ -84,7 +84,7 @@ public final class NodeRequests {
                 return refused(Refusal.Kind.CONFLICT, "attempting to demote the last manager of the swarm");
             }
             if (role.equals(Optional.of(Node.Role.MANAGER)) && before.role() != Node.Role.MANAGER) {
-                var unfit = Formats.tooOld(state, before).or(() -> ContentBudget.tooSmall(state, before.description()));
+                var unfit = LogFormatSelector.tooOld(state, before).or(() -> ContentBudget.tooSmall(state, before.description()));
                 if (unfit.isPresent()) {
                     return refused(Refusal.Kind.CONFLICT, unfit.get());
                 }

@@ -16,7 +16,7 @@ public final class SafeModeRequests implements SafeMode {
                 || request instanceof ServiceRequests.Remove
                 || request instanceof NetworkRequests.Remove
                 || request instanceof ContentRequests.Remove
-                || request instanceof FoundCluster
-                || request instanceof StandAlone;
+                || request instanceof InitializeCluster
+                || request instanceof RecoverAsSoleManager;
     }
 }

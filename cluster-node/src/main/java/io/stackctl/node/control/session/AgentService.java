@@ -17,7 +17,7 @@ import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.probe.HostSurvey;
-import io.stackctl.node.control.probe.WaySurvey;
+import io.stackctl.node.control.probe.ConnectivityCheck;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.limits.NodeLimits;
@@ -70,7 +70,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     private final ConcurrentMap<NodeId, AgentSession> sessions = new ConcurrentHashMap<>();
     private final ConcurrentMap<NodeId, NodeClockMessage> clocks = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
-    private final WaySurvey survey = new WaySurvey(this::probe, new RandomIds());
+    private final ConnectivityCheck survey = new ConnectivityCheck(this::probe, new RandomIds());
     private final HostSurvey hosts = new HostSurvey(this::ask);
 
     public AgentService(
@@ -124,7 +124,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     }
 
     /** The connectivity check between nodes. */
-    public WaySurvey survey() {
+    public ConnectivityCheck survey() {
         return survey;
     }
 
@@ -345,7 +345,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
 
         private void part(AgentSession ended) {
             try {
-                loop.tell(new Message.Parted(ended.node(), ended.number(), goodbye, ended.silence()));
+                loop.tell(new Message.SessionEnded(ended.node(), ended.number(), goodbye, ended.silence()));
                 // Probe even after a goodbye: the whole host may be shutting down.
                 boolean leaves = goodbye.map(Duration::isZero).orElse(false);
                 if (caller instanceof Caller.Member && !leaves) {

@@ -11,7 +11,7 @@ import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.node.limits.Looks;
+import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.view.Pictures;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.proto.Assignments;
@@ -41,7 +41,7 @@ public final class AgentSession {
 
     private final NodeId node;
     private final AssignmentFeed assignments;
-    private final StandingFeed standing;
+    private final MembershipFeed standing;
     private final long number;
     private final Publisher publisher;
     private final ControlLoop loop;
@@ -58,7 +58,7 @@ public final class AgentSession {
     private final Acknowledgements acknowledgements = new Acknowledgements();
     private volatile boolean over;
     private volatile long heardAt = System.nanoTime();
-    private final Pace pace;
+    private final HeartbeatInterval pace;
 
     /**
      * The node at the other end, and its capabilities.
@@ -89,7 +89,7 @@ public final class AgentSession {
             ControlLoop loop,
             Outbox<ManagerMessage> outbox,
             Function<NodeId, Optional<Integer>> votesAs) {
-        this.standing = new StandingFeed(votesAs);
+        this.standing = new MembershipFeed(votesAs);
         this.remote = peer.remote();
         this.takesCommands = peer.takesCommands();
         this.takesHostQuestions = peer.takesHostQuestions();
@@ -102,7 +102,7 @@ public final class AgentSession {
         this.loop = loop;
         this.outbox = outbox;
         this.term = loop.leadership();
-        this.pace = new Pace(heartbeat());
+        this.pace = new HeartbeatInterval(heartbeat());
     }
 
     NodeId node() {
@@ -175,7 +175,7 @@ public final class AgentSession {
 
     /** Records that the node's DNS and load balancers have applied a revision. */
     void applied(Revision revision) throws InterruptedException {
-        loop.tell(new Message.Followed(node, acknowledgements.applied(revision)));
+        loop.tell(new Message.RevisionApplied(node, acknowledgements.applied(revision)));
     }
 
     /** Tells the node that its reports up to that sequence number have been committed. */
@@ -228,7 +228,7 @@ public final class AgentSession {
             boolean news = !looked.equals(Revision.ZERO)
                     && !pictures.state().revision().equals(looked);
             if (news && publisher.givesWay(node)) {
-                pictures = publisher.after(pictures.state().revision(), Looks.HEAD_START);
+                pictures = publisher.after(pictures.state().revision(), PollIntervals.HEAD_START);
             }
             if (!sendStanding(pictures.state()) || !sendPiece(pictures.state())) {
                 return;
@@ -246,7 +246,7 @@ public final class AgentSession {
 
     private void restAfterIdleLook() throws InterruptedException {
         if (idleLook.isPresent()) {
-            long left = idleLook.getAsLong() + Looks.IDLE.toNanos() - System.nanoTime();
+            long left = idleLook.getAsLong() + PollIntervals.IDLE.toNanos() - System.nanoTime();
             idleLook = OptionalLong.empty();
             TimeUnit.NANOSECONDS.sleep(left);
         }
@@ -293,7 +293,7 @@ public final class AgentSession {
             return send(ManagerMessage.newBuilder().setAssignments(news.get()).build());
         }
         if (acknowledgements.skipped(looked).isPresent()) {
-            loop.tell(new Message.Followed(node, looked));
+            loop.tell(new Message.RevisionApplied(node, looked));
         }
         idleLook = OptionalLong.of(System.nanoTime());
         return true;

@@ -12,7 +12,7 @@ import io.stackctl.view.Comparisons;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.wire.FieldFormats;
-import io.stackctl.wire.PictureCodec;
+import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.ContentPiece;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class AssignmentFeed {
 
     private final int formats;
     private final Comparisons comparisons;
-    private final ContentPieces contents;
+    private final ContentChunks contents;
     private Optional<NodePicture> told = Optional.empty();
     private SortedMap<ServiceId, ServiceLogins> loginsTold = Immutable.emptyMap();
     private long sequence;
@@ -51,7 +51,7 @@ final class AssignmentFeed {
         this.guard = new AssignmentGuard(quarantines);
         this.comparisons = comparisons;
         this.formats = formats;
-        this.contents = new ContentPieces(takesPieces);
+        this.contents = new ContentChunks(takesPieces);
     }
 
     /** Returns empty if this desired node state has no changes for the node. */
@@ -82,7 +82,7 @@ final class AssignmentFeed {
         if (delta.isPresent() && delta.get().isEmpty() && loggedIn && unopenable.equals(withheld)) {
             return Optional.empty();
         }
-        var message = delta.map(PictureCodec::toMessage).orElseGet(() -> PictureCodec.toMessage(picture));
+        var message = delta.map(DesiredNodeStateCodec::toMessage).orElseGet(() -> DesiredNodeStateCodec.toMessage(picture));
         if (!loggedIn) {
             AssignedLogins.add(message, logins, state);
         }

@@ -13,7 +13,7 @@ import io.stackctl.view.AssignedFile;
 import io.stackctl.view.FallbackAssignments;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
-import io.stackctl.wire.PictureCodec;
+import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.proto.Assignments;
 import java.util.Collection;
 import java.util.List;
@@ -82,7 +82,7 @@ final class AssignmentGuard {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 List.of());
-        return Bug.in(() -> PictureCodec.toMessage(alone));
+        return Bug.in(() -> DesiredNodeStateCodec.toMessage(alone));
     }
 
     /** Returns the registry credentials that can be decrypted. */

@@ -20,9 +20,9 @@ public final class CommandBroker {
      *
      * @param node the only node that may call back
      */
-    private record Expected(NodeId node, CommandPassage passage) {}
+    private record Expected(NodeId node, CommandRelay passage) {}
 
-    public void expect(String request, NodeId node, CommandPassage passage) {
+    public void expect(String request, NodeId node, CommandRelay passage) {
         expected.put(request, new Expected(node, passage));
     }
 
@@ -43,13 +43,13 @@ public final class CommandBroker {
     private final class Incoming implements StreamObserver<ExecOutput> {
         private final ServerCallStreamObserver<ExecInput> node;
         private final Caller caller;
-        private volatile Optional<CommandPassage> passage = Optional.empty();
+        private volatile Optional<CommandRelay> passage = Optional.empty();
 
         Incoming(ServerCallStreamObserver<ExecInput> node, Caller caller) {
             this.node = node;
             this.caller = caller;
             node.disableAutoRequest();
-            node.setOnReadyHandler(() -> passage.ifPresent(CommandPassage::more));
+            node.setOnReadyHandler(() -> passage.ifPresent(CommandRelay::more));
             node.setOnCancelHandler(this::lost);
             node.request(1);
         }
@@ -92,7 +92,7 @@ public final class CommandBroker {
 
         @Override
         public void onCompleted() {
-            passage.ifPresent(CommandPassage::complete);
+            passage.ifPresent(CommandRelay::complete);
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentMap;
  */
 public final class LogBroker {
     /** Receives one node's output for one request. */
-    public interface Taker {
+    public interface LogSubscriber {
         /** Accepts a line, blocking until there is room. */
         void line(LogLine line) throws InterruptedException;
 
@@ -27,9 +27,9 @@ public final class LogBroker {
         void broken();
     }
 
-    private final ConcurrentMap<String, Taker> takers = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, LogSubscriber> takers = new ConcurrentHashMap<>();
 
-    public void subscribe(String request, Taker taker) {
+    public void subscribe(String request, LogSubscriber taker) {
         takers.put(request, taker);
     }
 
@@ -52,7 +52,7 @@ public final class LogBroker {
     /** Accepts one node's stream of chunks for one request. */
     StreamObserver<LogChunk> publish(StreamObserver<PublishLogsReply> answers, Caller caller) {
         return new StreamObserver<>() {
-            private Optional<Taker> taker = Optional.empty();
+            private Optional<LogSubscriber> taker = Optional.empty();
             private Optional<String> problem = Optional.empty();
             private boolean answered;
 
@@ -78,7 +78,7 @@ public final class LogBroker {
 
             @Override
             public void onError(Throwable cause) {
-                taker.ifPresent(LogBroker.Taker::broken);
+                taker.ifPresent(LogBroker.LogSubscriber::broken);
             }
 
             @Override

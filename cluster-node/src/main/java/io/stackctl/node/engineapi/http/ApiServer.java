@@ -7,7 +7,7 @@ import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.stackctl.node.ingress.BufferBudget;
 import io.stackctl.node.net.EventLoops;
-import io.stackctl.node.trust.ToolGate;
+import io.stackctl.node.trust.DockerApiGate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
@@ -26,10 +26,10 @@ public final class ApiServer implements AutoCloseable {
 
     private final Path socket;
     private final Channel listener;
-    private final Shared shared;
+    private final ApiServerContext shared;
     private final Connections connections;
 
-    private ApiServer(Path socket, Channel listener, Shared shared, Connections connections) {
+    private ApiServer(Path socket, Channel listener, ApiServerContext shared, Connections connections) {
         this.socket = socket;
         this.listener = listener;
         this.shared = shared;
@@ -43,7 +43,7 @@ public final class ApiServer implements AutoCloseable {
      */
     public static ApiServer start(Path socket, EventLoops loops, EngineAddress engine, Endpoints endpoints)
             throws IOException {
-        var shared = new Shared(loops, engine, endpoints, new BufferBudget(HttpLimits.STREAM_BYTES));
+        var shared = new ApiServerContext(loops, engine, endpoints, new BufferBudget(HttpLimits.STREAM_BYTES));
         var connections = new Connections(shared, Optional.empty());
         Files.createDirectories(socket.toAbsolutePath().getParent());
         if (engine.isAt(socket)) {
@@ -71,8 +71,8 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /** Serves the same API on a TCP port, to clients that the gate authorizes. */
-    public ToolPort listen(InetSocketAddress address, ToolGate gate) throws IOException {
-        return ToolPort.open(address, shared, gate);
+    public RemoteApiPort listen(InetSocketAddress address, DockerApiGate gate) throws IOException {
+        return RemoteApiPort.open(address, shared, gate);
     }
 
     /** Detects another listener, such as a second daemon with the same run directory. */

@@ -17,7 +17,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.stackctl.cluster.Bytes;
-import io.stackctl.node.trust.ToolGate;
+import io.stackctl.node.trust.DockerApiGate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
 
 /** A client connection. Reads requests one at a time and dispatches each to a local endpoint or to the engine. */
 final class ClientConnection extends ChannelInboundHandlerAdapter {
-    private final Shared shared;
+    private final ApiServerContext shared;
     private final DuplexChannel channel;
-    private final Optional<ToolGate> gate;
+    private final Optional<DockerApiGate> gate;
     private Optional<Exchange> exchange = Optional.empty();
     /** Whether the current request has been fully received. */
     private boolean received;
@@ -41,7 +41,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
      *
      * @param gate authorizes each request of a remote client; empty for the local socket
      */
-    ClientConnection(Shared shared, DuplexChannel channel, Optional<ToolGate> gate) {
+    ClientConnection(ApiServerContext shared, DuplexChannel channel, Optional<DockerApiGate> gate) {
         this.shared = shared;
         this.channel = channel;
         this.gate = gate;
@@ -110,11 +110,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         shared.endpoints()
                 .find(request.method().name(), path.get())
                 .ifPresentOrElse(
-                        endpoint -> hand(new OwnExchange(this, request, path.get(), endpoint)),
+                        endpoint -> hand(new LocalExchange(this, request, path.get(), endpoint)),
                         () -> pass(new EngineExchange(shared, this, request, Optional.empty())));
     }
 
-    private void hand(OwnExchange own) {
+    private void hand(LocalExchange own) {
         exchange = Optional.of(own);
         own.begin();
     }
@@ -131,7 +131,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** Sends an error response and closes the connection. */
     void refuse(int status, String sentence) {
-        var answer = ApiMessage.of(status, sentence);
+        var answer = ApiErrorResponse.of(status, sentence);
         var body = answer.body().getBytes(StandardCharsets.UTF_8);
         var response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), Unpooled.wrappedBuffer(body));

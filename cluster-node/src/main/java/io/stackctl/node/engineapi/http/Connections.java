@@ -8,21 +8,21 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import io.stackctl.node.trust.ToolGate;
+import io.stackctl.node.trust.DockerApiGate;
 import java.util.Optional;
 
 /** Initializes and tracks the connections of one listening socket, up to a limit. */
 final class Connections extends ChannelInitializer<Channel> implements AutoCloseable {
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-    private final Shared shared;
-    private final Optional<ToolGate> gate;
+    private final ApiServerContext shared;
+    private final Optional<DockerApiGate> gate;
 
     /**
      * Creates the initializer.
      *
      * @param gate present if the socket serves remote clients
      */
-    Connections(Shared shared, Optional<ToolGate> gate) {
+    Connections(ApiServerContext shared, Optional<DockerApiGate> gate) {
         this.shared = shared;
         this.gate = gate;
     }
@@ -36,7 +36,7 @@ final class Connections extends ChannelInitializer<Channel> implements AutoClose
         open.add(channel);
         gate.ifPresent(found -> channel.pipeline().addLast(found.encryption(channel.alloc()), new EndOfInput()));
         channel.pipeline()
-                .addLast(codec(), new OneByOne(), new ClientConnection(shared, (DuplexChannel) channel, gate));
+                .addLast(codec(), new SingleMessageReader(), new ClientConnection(shared, (DuplexChannel) channel, gate));
     }
 
     private static HttpServerCodec codec() {

@@ -32,7 +32,7 @@ import java.util.Optional;
  * accepted the previous data, and half-closes are propagated transparently.
  */
 final class EngineExchange extends ChannelInboundHandlerAdapter implements Exchange {
-    private final Shared shared;
+    private final ApiServerContext shared;
     private final ClientConnection client;
     private final HttpRequest request;
     private final Optional<Bytes> whole;
@@ -53,7 +53,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
      *
      * @param whole the request body, if it has already been received
      */
-    EngineExchange(Shared shared, ClientConnection client, HttpRequest request, Optional<Bytes> whole) {
+    EngineExchange(ApiServerContext shared, ClientConnection client, HttpRequest request, Optional<Bytes> whole) {
         this.shared = shared;
         this.client = client;
         this.request = request;
@@ -75,7 +75,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        channel.pipeline().addLast(codec(), new OneByOne(), EngineExchange.this);
+                        channel.pipeline().addLast(codec(), new SingleMessageReader(), EngineExchange.this);
                     }
                 })
                 .connect(address)

@@ -36,7 +36,7 @@ final class Tunnel {
         } else {
             pipeline.remove(HttpClientCodec.class);
         }
-        pipeline.remove(OneByOne.class);
+        pipeline.remove(SingleMessageReader.class);
     }
 
     /** Unwraps the bytes that the HTTP codec had already decoded. */

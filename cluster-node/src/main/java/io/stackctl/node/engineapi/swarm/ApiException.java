@@ -1,7 +1,7 @@
 package io.stackctl.node.engineapi.swarm;
 
-import io.stackctl.node.engineapi.http.ApiAnswer;
-import io.stackctl.node.engineapi.http.ApiMessage;
+import io.stackctl.node.engineapi.http.ApiResponse;
+import io.stackctl.node.engineapi.http.ApiErrorResponse;
 import io.stackctl.wire.engine.SpecException;
 
 /** An error response, with Docker's message where there is one. */
@@ -46,7 +46,7 @@ public final class ApiException extends Exception {
         return status == 404;
     }
 
-    ApiAnswer answer() {
-        return ApiMessage.of(status, String.valueOf(getMessage()));
+    ApiResponse answer() {
+        return ApiErrorResponse.of(status, String.valueOf(getMessage()));
     }
 }

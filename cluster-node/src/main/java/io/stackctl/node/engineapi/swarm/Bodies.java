@@ -1,7 +1,7 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.inspect.Fields;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
@@ -18,21 +18,21 @@ final class Bodies {
 
     private Bodies() {}
 
-    static ApiAnswer of(Fields object) {
+    static ApiResponse of(Fields object) {
         return of(200, object.value());
     }
 
-    static ApiAnswer of(List<Fields> objects) {
+    static ApiResponse of(List<Fields> objects) {
         return of(
                 200, new Value.Items(objects.stream().<Value>map(Fields::value).toList()));
     }
 
-    static ApiAnswer of(int status, Value value) {
-        return new ApiAnswer.Whole(status, TYPE, Json.compact(value) + "\n");
+    static ApiResponse of(int status, Value value) {
+        return new ApiResponse.Whole(status, TYPE, Json.compact(value) + "\n");
     }
 
-    static ApiAnswer nothing(int status) {
-        return new ApiAnswer.Whole(status, Map.of(), "");
+    static ApiResponse nothing(int status) {
+        return new ApiResponse.Whole(status, Map.of(), "");
     }
 
     /** Parses the request body as a JSON object. An empty body counts as an empty object. */

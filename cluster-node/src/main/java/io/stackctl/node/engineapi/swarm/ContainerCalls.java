@@ -2,7 +2,7 @@ package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.node.docker.LocalEngine;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import java.util.List;
@@ -31,7 +31,7 @@ final class ContainerCalls implements SwarmEndpoints.Group {
     }
 
     /** Invalid requests are forwarded unchanged, because the engine reports their errors best. */
-    private ApiAnswer create(ApiRequest request) {
+    private ApiResponse create(ApiRequest request) {
         try {
             var container = Bodies.read(request);
             if (container.path("HostConfig") instanceof ObjectNode host
@@ -40,13 +40,13 @@ final class ContainerCalls implements SwarmEndpoints.Group {
                     var resolver = engine.resolver(network);
                     if (resolver.isPresent()) {
                         host.putArray("Dns").add(resolver.get());
-                        return new ApiAnswer.OfEngine(Optional.of(container.toString()));
+                        return new ApiResponse.OfEngine(Optional.of(container.toString()));
                     }
                 }
             }
-            return ApiAnswer.OfEngine.AS_IT_IS;
+            return ApiResponse.OfEngine.AS_IT_IS;
         } catch (ApiException | RuntimeFailure unclear) {
-            return ApiAnswer.OfEngine.AS_IT_IS;
+            return ApiResponse.OfEngine.AS_IT_IS;
         }
     }
 

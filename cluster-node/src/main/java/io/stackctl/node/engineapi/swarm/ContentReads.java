@@ -103,7 +103,7 @@ final class ContentReads {
                 all.stream().filter(content -> content.id().equals(nameOrId)).findFirst();
         return exactly.isPresent()
                 ? exactly.get()
-                : Found.one(kind, nameOrId, this::newest, Content::id, Content::name);
+                : ObjectResolver.one(kind, nameOrId, this::newest, Content::id, Content::name);
     }
 
     List<Fields> list(ApiPath path) throws ApiException {
@@ -124,6 +124,6 @@ final class ContentReads {
                         content.labels(),
                         content.content(),
                         content.createdAt())
-                .object("Version", new Fields().put("Index", Value.of(SpecNumber.ofLabels(content.labels()))));
+                .object("Version", new Fields().put("Index", Value.of(SpecHashVersion.ofLabels(content.labels()))));
     }
 }

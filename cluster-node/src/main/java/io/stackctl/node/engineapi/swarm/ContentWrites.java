@@ -5,12 +5,12 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.inspect.Fields;
 import io.stackctl.node.control.request.ContentVault;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.spec.ContainerSpec;
-import io.stackctl.wire.engine.Part;
+import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
 import java.time.Duration;
 import java.util.Base64;
@@ -60,8 +60,8 @@ final class ContentWrites implements SwarmEndpoints.Group {
         return kind == ObjectKind.SECRET ? ContentReads.secrets(state) : ContentReads.configs(state);
     }
 
-    private ApiAnswer create(ObjectKind kind, ApiRequest request) throws ApiException, InterruptedException {
-        var body = new Part(kind == ObjectKind.SECRET ? "SecretSpec" : "ConfigSpec", Bodies.read(request));
+    private ApiResponse create(ObjectKind kind, ApiRequest request) throws ApiException, InterruptedException {
+        var body = new RequestObject(kind == ObjectKind.SECRET ? "SecretSpec" : "ConfigSpec", Bodies.read(request));
         // Fail here with the correct status if this node is not a manager, before the secret is sent anywhere.
         var _ = cluster.state();
         try {
@@ -89,12 +89,12 @@ final class ContentWrites implements SwarmEndpoints.Group {
     }
 
     /** Only labels can change. Clients resend the object with every deploy, usually unchanged. */
-    private ApiAnswer update(ObjectKind kind, ApiRequest request, String nameOrId)
+    private ApiResponse update(ObjectKind kind, ApiRequest request, String nameOrId)
             throws ApiException, InterruptedException {
         long version = Versions.of(kind.text(), request.path());
-        var body = new Part(kind == ObjectKind.SECRET ? "SecretSpec" : "ConfigSpec", Bodies.read(request));
+        var body = new RequestObject(kind == ObjectKind.SECRET ? "SecretSpec" : "ConfigSpec", Bodies.read(request));
         var content = all(kind).find(nameOrId);
-        Versions.check(version, SpecNumber.ofLabels(content.labels()));
+        Versions.check(version, SpecHashVersion.ofLabels(content.labels()));
         SortedMap<String, String> labels;
         try {
             var name = body.text("Name");
@@ -129,7 +129,7 @@ final class ContentWrites implements SwarmEndpoints.Group {
      * by then, but here their tasks stop first and need these objects until they have stopped. Objects that a stack
      * owns are removed with the stack.
      */
-    private ApiAnswer remove(ObjectKind kind, String nameOrId) throws ApiException, InterruptedException {
+    private ApiResponse remove(ObjectKind kind, String nameOrId) throws ApiException, InterruptedException {
         if (ContentReads.leaves(cluster.state(), kind, nameOrId)) {
             return Bodies.nothing(204);
         }

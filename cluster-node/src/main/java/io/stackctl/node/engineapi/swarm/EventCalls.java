@@ -4,8 +4,8 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.docker.LocalEngine;
 import io.stackctl.node.docker.LocalEvents;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.engineapi.http.ApiAnswer;
-import io.stackctl.node.engineapi.http.ApiAnswer.Sink;
+import io.stackctl.node.engineapi.http.ApiResponse;
+import io.stackctl.node.engineapi.http.ApiResponse.Sink;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
@@ -36,17 +36,17 @@ final class EventCalls implements SwarmEndpoints.Group {
         return method.equals("GET") && path.equals(List.of("events")) ? Optional.of(this::answer) : Optional.empty();
     }
 
-    private ApiAnswer answer(ApiRequest request) throws ApiException, InterruptedException {
+    private ApiResponse answer(ApiRequest request) throws ApiException, InterruptedException {
         var node = cluster.self();
         if (!node.manager() || node.state() != LocalNode.State.ACTIVE) {
-            return ApiAnswer.OfEngine.AS_IT_IS;
+            return ApiResponse.OfEngine.AS_IT_IS;
         }
         var path = request.path();
         var filters = Filters.any(path);
         var since = time(path, "since");
         var until = time(path, "until");
         var begin = cluster.state();
-        return new ApiAnswer.Flow(200, Bodies.TYPE, client -> {
+        return new ApiResponse.Flow(200, Bodies.TYPE, client -> {
             var shared = new SharedSink(client, new ReentrantLock());
             var local = engineEvents(path);
             var copying = Thread.ofVirtual().name("engine-events").start(() -> local.ifPresent(it -> copy(it, shared)));

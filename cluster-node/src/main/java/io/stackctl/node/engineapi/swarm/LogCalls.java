@@ -2,7 +2,7 @@ package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.SpecKey;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
@@ -59,20 +59,20 @@ final class LogCalls implements SwarmEndpoints.Group {
         return new Target(id, state.spec(spec).container().command().tty());
     }
 
-    private ApiAnswer answer(ApiRequest request, Target target) throws ApiException {
+    private ApiResponse answer(ApiRequest request, Target target) throws ApiException {
         var path = request.path();
         if (!path.flag("stdout") && !path.flag("stderr")) {
             throw new ApiException(500, "Bad parameters: you must choose at least one stream");
         }
-        var wish = new Logs.Wish(
+        var wish = new Logs.LogRequestOptions(
                 target.id(), path.flag("follow"), path.flag("stdout"), path.flag("stderr"), since(path), tail(path));
         var frames = new LogFrames(path.flag("details"), path.flag("timestamps"), target.terminal());
         var type = target.terminal() ? "raw-stream" : "multiplexed-stream";
-        return new ApiAnswer.Flow(
+        return new ApiResponse.Flow(
                 200, Map.of("Content-Type", "application/vnd.docker." + type), client -> write(wish, frames, client));
     }
 
-    private void write(Logs.Wish wish, LogFrames frames, ApiAnswer.Sink client)
+    private void write(Logs.LogRequestOptions wish, LogFrames frames, ApiResponse.Sink client)
             throws IOException, InterruptedException {
         try {
             var missing = logs.read(wish, line -> client.write(frames.of(line)));

@@ -14,7 +14,7 @@ public interface Logs {
      * @param target the ID of a service or task
      * @param tail the number of lines from the end of each task's log; empty for all
      */
-    record Wish(
+    record LogRequestOptions(
             String target,
             boolean follow,
             boolean stdout,
@@ -35,5 +35,5 @@ public interface Logs {
      *
      * @return why lines are missing; empty if the logs are complete
      */
-    Optional<String> read(Wish wish, Reader reader) throws ApiException, IOException, InterruptedException;
+    Optional<String> read(LogRequestOptions wish, Reader reader) throws ApiException, IOException, InterruptedException;
 }

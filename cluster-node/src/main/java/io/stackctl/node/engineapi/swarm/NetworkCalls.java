@@ -7,7 +7,7 @@ import io.stackctl.inspect.Fields;
 import io.stackctl.inspect.NetworkDetails;
 import io.stackctl.node.docker.LocalEngine;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
@@ -15,7 +15,7 @@ import io.stackctl.spec.NetworkSpec;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import io.stackctl.wire.engine.NetworkReader;
-import io.stackctl.wire.engine.Part;
+import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
      * The engine gets the filters first, because it supports more of them and reports invalid filters. During a
      * migration, the engine's own swarm has networks with the same names, which do not belong to this cluster.
      */
-    private ApiAnswer list(ApiPath path) throws ApiException, InterruptedException {
+    private ApiResponse list(ApiPath path) throws ApiException, InterruptedException {
         var all = new ArrayList<String>();
         try {
             for (var network : engine.networks(path.parameter("filters").orElse(""))) {
@@ -74,14 +74,14 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         if (managing()) {
             new NetworkReads(cluster.state()).list(path).forEach(network -> all.add(Json.compact(network.value())));
         }
-        return new ApiAnswer.Whole(200, Bodies.TYPE, "[" + String.join(",", all) + "]\n");
+        return new ApiResponse.Whole(200, Bodies.TYPE, "[" + String.join(",", all) + "]\n");
     }
 
-    private ApiAnswer inspect(ApiRequest request) throws ApiException, InterruptedException {
+    private ApiResponse inspect(ApiRequest request) throws ApiException, InterruptedException {
         var name = request.path().segments().getLast();
         var scope = request.path().parameter("scope").orElse("");
         if (!managing() || !(scope.isEmpty() || scope.equals(SWARM))) {
-            return ApiAnswer.OfEngine.AS_IT_IS;
+            return ApiResponse.OfEngine.AS_IT_IS;
         }
         var network = new NetworkReads(cluster.state()).find(name);
         if (network.isPresent()) {
@@ -90,14 +90,14 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         if (scope.equals(SWARM)) {
             return predefined(name).map(Bodies::of).orElseThrow(() -> ApiException.notFound("network", name));
         }
-        return ApiAnswer.OfEngine.AS_IT_IS;
+        return ApiResponse.OfEngine.AS_IT_IS;
     }
 
-    private ApiAnswer create(ApiRequest request) throws ApiException, InterruptedException {
-        var body = new Part("NetworkCreateRequest", Bodies.read(request));
+    private ApiResponse create(ApiRequest request) throws ApiException, InterruptedException {
+        var body = new RequestObject("NetworkCreateRequest", Bodies.read(request));
         try {
             if (!body.text("Driver").equals("overlay") && !body.text("Scope").equals(SWARM)) {
-                return ApiAnswer.OfEngine.AS_IT_IS;
+                return ApiResponse.OfEngine.AS_IT_IS;
             }
             var state = cluster.state();
             if (body.flag("Ingress")) {
@@ -123,7 +123,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
                         ApiException.invalid("the ingress network is created automatically when a service needs it"));
     }
 
-    private ApiAnswer remove(String nameOrId) throws ApiException, InterruptedException {
+    private ApiResponse remove(String nameOrId) throws ApiException, InterruptedException {
         if (managing()
                 && cluster.state()
                         .networks()
@@ -135,7 +135,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         }
         var network = managing() ? new NetworkReads(cluster.state()).find(nameOrId) : Optional.<Network>empty();
         if (network.isEmpty()) {
-            return ApiAnswer.OfEngine.AS_IT_IS;
+            return ApiResponse.OfEngine.AS_IT_IS;
         }
         changes.removeNetwork(
                 network.get().id().value(), StackLabel.of(network.get().spec().labels()));

@@ -29,7 +29,7 @@ final class NetworkReads {
     /** Returns empty if the cluster has no such network, in which case it may be one of the engine's. */
     Optional<Network> find(String nameOrId) throws ApiException {
         try {
-            return Optional.of(Found.one(
+            return Optional.of(ObjectResolver.one(
                     "network", nameOrId, this::all, network -> network.id().value(), Network::name));
         } catch (ApiException none) {
             if (none.isNotFound()) {

@@ -27,7 +27,7 @@ final class NodeReads {
     }
 
     static Node find(ClusterState state, String nameOrId) throws ApiException {
-        return Found.one(
+        return ObjectResolver.one(
                 "node",
                 nameOrId,
                 () -> state.nodes().values(),
@@ -68,6 +68,6 @@ final class NodeReads {
 
     Fields of(Node node) {
         return NodeDetails.of(node, managers.status(node), trust)
-                .object("Version", new Fields().put("Index", Value.of(SpecNumber.of(node))));
+                .object("Version", new Fields().put("Index", Value.of(SpecHashVersion.of(node))));
     }
 }

@@ -1,12 +1,12 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.Node;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
-import io.stackctl.wire.engine.Part;
+import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
-import io.stackctl.wire.engine.Words;
+import io.stackctl.wire.engine.EnumValues;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,14 +33,14 @@ final class NodeWrites implements SwarmEndpoints.Group {
                 : Optional.empty();
     }
 
-    private ApiAnswer update(ApiRequest request, String nameOrId) throws ApiException, InterruptedException {
+    private ApiResponse update(ApiRequest request, String nameOrId) throws ApiException, InterruptedException {
         long version = Versions.of("node", request.path());
-        var body = new Part("NodeSpec", Bodies.read(request));
+        var body = new RequestObject("NodeSpec", Bodies.read(request));
         var node = NodeReads.find(cluster.state(), nameOrId);
         try {
-            var role = Words.of(Node.Role.class, body.text("Role"), "Role");
-            var availability = Words.of(Node.Availability.class, body.text("Availability"), "Availability");
-            Versions.check(version, SpecNumber.of(node));
+            var role = EnumValues.of(Node.Role.class, body.text("Role"), "Role");
+            var availability = EnumValues.of(Node.Availability.class, body.text("Availability"), "Availability");
+            Versions.check(version, SpecHashVersion.of(node));
             changes.updateNode(node, role, availability, body.pairs("Labels"));
         } catch (SpecException wrong) {
             throw ApiException.of(wrong);
@@ -48,7 +48,7 @@ final class NodeWrites implements SwarmEndpoints.Group {
         return Bodies.nothing(200);
     }
 
-    private ApiAnswer remove(ApiRequest request, String nameOrId) throws ApiException, InterruptedException {
+    private ApiResponse remove(ApiRequest request, String nameOrId) throws ApiException, InterruptedException {
         var node = NodeReads.find(cluster.state(), nameOrId);
         changes.removeNode(node.id().value(), request.path().flag("force"));
         return Bodies.nothing(200);

@@ -1,7 +1,7 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.inspect.DefaultValues;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import java.util.List;
@@ -66,7 +66,7 @@ final class ObjectCalls implements SwarmEndpoints.Group {
         return new NodeReads(cluster.state(), cluster.managers());
     }
 
-    private ApiAnswer service(ApiRequest request, String name) throws ApiException, InterruptedException {
+    private ApiResponse service(ApiRequest request, String name) throws ApiException, InterruptedException {
         var asked = request.path().parameter("insertDefaults").orElse("");
         if (!asked.isEmpty() && !asked.matches("1|t|T|true|TRUE|True|0|f|F|false|FALSE|False")) {
             throw ApiException.invalid("invalid value for insertDefaults: " + asked + ": strconv.ParseBool: parsing \""

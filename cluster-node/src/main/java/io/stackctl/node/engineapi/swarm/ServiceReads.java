@@ -39,7 +39,7 @@ final class ServiceReads {
     }
 
     static Service find(ClusterState state, String nameOrId) throws ApiException {
-        return Found.one(
+        return ObjectResolver.one(
                 "service", nameOrId, () -> all(state), service -> service.id().value(), Service::name);
     }
 

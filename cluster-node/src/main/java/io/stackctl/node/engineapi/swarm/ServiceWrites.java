@@ -6,7 +6,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Stack;
 import io.stackctl.inspect.Fields;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import io.stackctl.spec.Mode;
@@ -14,7 +14,7 @@ import io.stackctl.spec.NewService;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
-import io.stackctl.wire.engine.Part;
+import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
 import io.stackctl.wire.engine.SpecReader;
 import java.util.List;
@@ -49,18 +49,18 @@ final class ServiceWrites implements SwarmEndpoints.Group {
         return method.equals("DELETE") && path.size() == 2 ? Optional.of(_ -> remove(path.get(1))) : Optional.empty();
     }
 
-    private ApiAnswer create(ApiRequest request) throws ApiException, InterruptedException {
+    private ApiResponse create(ApiRequest request) throws ApiException, InterruptedException {
         var body = Bodies.read(request);
         var state = cluster.state();
         var name = "service-" + UUID.randomUUID().toString().substring(0, 8);
-        var spec = read(new Part("ServiceSpec", body), NewService.of(name, "none"), state);
+        var spec = read(new RequestObject("ServiceSpec", body), NewService.of(name, "none"), state);
         var id = changes.createService(spec, login(request), StackLabel.of(spec.labels()));
         return Bodies.of(
                 201,
                 new Fields().text("ID", id).put("Warnings", Value.nothing()).value());
     }
 
-    private static ServiceSpec read(Part body, ServiceSpec before, ClusterState state) throws ApiException {
+    private static ServiceSpec read(RequestObject body, ServiceSpec before, ClusterState state) throws ApiException {
         try {
             return new SpecReader(before, new StateNames(state)).read(body);
         } catch (SpecException wrong) {
@@ -72,7 +72,7 @@ final class ServiceWrites implements SwarmEndpoints.Group {
         return request.header(LOGIN).filter(login -> !login.isBlank() && !login.startsWith(NO_LOGIN));
     }
 
-    private ApiAnswer update(ApiRequest request, String nameOrId) throws ApiException, InterruptedException {
+    private ApiResponse update(ApiRequest request, String nameOrId) throws ApiException, InterruptedException {
         var body = Bodies.read(request);
         long version = Versions.of("service", request.path());
         var rollback = request.path().parameter("rollback").orElse("");
@@ -94,7 +94,7 @@ final class ServiceWrites implements SwarmEndpoints.Group {
             warnings = changes.rollbackService(service.id().value());
         } else {
             var running = state.spec(service);
-            var given = new Part("ServiceSpec", body);
+            var given = new RequestObject("ServiceSpec", body);
             var spec = read(given, running, state);
             check(service, running.mode(), spec);
             var stack = isFromFile(given, state) ? StackLabel.of(spec.labels()) : Optional.<String>empty();
@@ -118,7 +118,7 @@ final class ServiceWrites implements SwarmEndpoints.Group {
      * Whether the spec was built from a compose file and not from the service's current spec. An inspected spec has
      * network IDs, whereas a compose file has network names. A manual update is not a stack deploy.
      */
-    private static boolean isFromFile(Part spec, ClusterState state) throws ApiException {
+    private static boolean isFromFile(RequestObject spec, ClusterState state) throws ApiException {
         try {
             var networks = spec.part("TaskTemplate").parts("Networks");
             for (var network : networks) {
@@ -141,7 +141,7 @@ final class ServiceWrites implements SwarmEndpoints.Group {
         }
     }
 
-    private ApiAnswer remove(String nameOrId) throws ApiException, InterruptedException {
+    private ApiResponse remove(String nameOrId) throws ApiException, InterruptedException {
         var state = cluster.state();
         if (state.services()
                 .get(new ServiceId(nameOrId))

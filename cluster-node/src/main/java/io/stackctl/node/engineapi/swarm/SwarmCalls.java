@@ -4,13 +4,13 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Trust;
 import io.stackctl.inspect.Fields;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import io.stackctl.node.store.StoreLimits;
 import io.stackctl.template.Value;
-import io.stackctl.wire.engine.Part;
+import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ final class SwarmCalls implements SwarmEndpoints.Group {
                 };
     }
 
-    private ApiAnswer inspect() throws ApiException, InterruptedException {
+    private ApiResponse inspect() throws ApiException, InterruptedException {
         var state = cluster.state();
         return Bodies.of(SwarmReads.cluster(state)
                 .object(
@@ -55,7 +55,7 @@ final class SwarmCalls implements SwarmEndpoints.Group {
     }
 
     /** Never forwarded to the engine, which would create or join its own Docker swarm by accident. */
-    private ApiAnswer elsewhere(String command) throws ApiException, InterruptedException {
+    private ApiResponse elsewhere(String command) throws ApiException, InterruptedException {
         if (cluster.self().state() == LocalNode.State.ACTIVE) {
             throw new ApiException(
                     503,
@@ -64,7 +64,7 @@ final class SwarmCalls implements SwarmEndpoints.Group {
         throw new ApiException(501, "the swarm on this node is managed by stackctl: use \"stackctl swarm " + command + "\"");
     }
 
-    private ApiAnswer leave(ApiRequest request) throws ApiException, InterruptedException {
+    private ApiResponse leave(ApiRequest request) throws ApiException, InterruptedException {
         if (request.remote()) {
             throw new ApiException(
                     403,
@@ -74,11 +74,11 @@ final class SwarmCalls implements SwarmEndpoints.Group {
         return Bodies.nothing(200);
     }
 
-    private ApiAnswer update(ApiRequest request) throws ApiException, InterruptedException {
+    private ApiResponse update(ApiRequest request) throws ApiException, InterruptedException {
         long version = Versions.of("swarm", request.path());
-        var body = new Part("Spec", Bodies.read(request));
+        var body = new RequestObject("Spec", Bodies.read(request));
         var state = cluster.state();
-        Versions.check(version, SpecNumber.of(state));
+        Versions.check(version, SpecHashVersion.of(state));
         try {
             var settings = settings(body, state);
             if (!settings.equals(SwarmChanges.Settings.NONE)) {
@@ -107,7 +107,7 @@ final class SwarmCalls implements SwarmEndpoints.Group {
     }
 
     /** Clients send all settings. Unchanged and zero values are ignored. */
-    private static SwarmChanges.Settings settings(Part spec, ClusterState state) throws SpecException, ApiException {
+    private static SwarmChanges.Settings settings(RequestObject spec, ClusterState state) throws SpecException, ApiException {
         long snapshots = spec.part("Raft").number("SnapshotInterval");
         if (snapshots != 0 && snapshots != StoreLimits.SNAPSHOT_AFTER_ENTRIES) {
             throw ApiException.invalid("the snapshot interval cannot be changed: managers write a snapshot every " + StoreLimits.SNAPSHOT_AFTER_ENTRIES + " entries");

@@ -2,7 +2,7 @@ package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.node.docker.LocalEngine;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.Endpoints;
@@ -27,7 +27,7 @@ public final class SwarmEndpoints implements Endpoints {
 
     /** Handles one kind of request. */
     interface Call {
-        ApiAnswer answer(ApiRequest request) throws ApiException, InterruptedException;
+        ApiResponse answer(ApiRequest request) throws ApiException, InterruptedException;
     }
 
     public SwarmEndpoints(Cluster cluster, Changes changes, SwarmChanges swarm, Logs logs, LocalEngine engine) {
@@ -57,11 +57,11 @@ public final class SwarmEndpoints implements Endpoints {
                 .map(call -> request -> answer(call, request));
     }
 
-    private ApiAnswer answer(Call call, ApiRequest request) throws InterruptedException {
+    private ApiResponse answer(Call call, ApiRequest request) throws InterruptedException {
         try {
             var version = request.path().version();
             if (version.isPresent() && !engine.speaks(version.get())) {
-                return ApiAnswer.OfEngine.AS_IT_IS;
+                return ApiResponse.OfEngine.AS_IT_IS;
             }
         } catch (RuntimeFailure away) {
             // The swarm endpoints do not depend on the engine.
@@ -73,13 +73,13 @@ public final class SwarmEndpoints implements Endpoints {
         }
     }
 
-    private ApiAnswer signed(ApiAnswer answer) {
+    private ApiResponse signed(ApiResponse answer) {
         return switch (answer) {
-            case ApiAnswer.Whole(var status, var headers, var body) ->
-                new ApiAnswer.Whole(status, signed(headers), body);
-            case ApiAnswer.Flow(var status, var headers, var source) ->
-                new ApiAnswer.Flow(status, signed(headers), source);
-            case ApiAnswer.OfEngine ofEngine -> ofEngine;
+            case ApiResponse.Whole(var status, var headers, var body) ->
+                new ApiResponse.Whole(status, signed(headers), body);
+            case ApiResponse.Flow(var status, var headers, var source) ->
+                new ApiResponse.Flow(status, signed(headers), source);
+            case ApiResponse.OfEngine ofEngine -> ofEngine;
         };
     }
 

@@ -33,7 +33,7 @@ final class SwarmReads {
         var created = created(state).toString();
         var fields = new Fields()
                 .text("ID", settings.id().map(ClusterId::value))
-                .object("Version", new Fields().put("Index", Value.of(SpecNumber.of(state))))
+                .object("Version", new Fields().put("Index", Value.of(SpecHashVersion.of(state))))
                 .text("CreatedAt", created)
                 .text("UpdatedAt", created)
                 .object("Spec", spec(state));

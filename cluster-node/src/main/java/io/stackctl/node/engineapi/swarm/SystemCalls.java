@@ -4,7 +4,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.inspect.Fields;
 import io.stackctl.node.docker.LocalEngine;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.engineapi.http.ApiAnswer;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import io.stackctl.template.Json;
@@ -35,18 +35,18 @@ final class SystemCalls implements SwarmEndpoints.Group {
      * Clients read only the headers, and send no other request until the ping succeeds. It is handled here so that the
      * cluster stays accessible while the engine is down.
      */
-    private ApiAnswer ping(ApiRequest request) throws InterruptedException {
+    private ApiResponse ping(ApiRequest request) throws InterruptedException {
         var node = cluster.self();
         var part = node.state() != LocalNode.State.ACTIVE ? "" : node.manager() ? "/manager" : "/worker";
         var headers = new TreeMap<>(engine.pingHeaders());
         headers.put("Swarm", SwarmReads.word(node) + part);
-        return new ApiAnswer.Whole(200, headers, request.method().equals("HEAD") ? "" : "OK");
+        return new ApiResponse.Whole(200, headers, request.method().equals("HEAD") ? "" : "OK");
     }
 
-    private ApiAnswer info() throws InterruptedException {
+    private ApiResponse info() throws InterruptedException {
         var info = engineInfo();
         info.set("Swarm", Bodies.JSON.readTree(Json.compact(swarm().value())));
-        return new ApiAnswer.Whole(200, Bodies.TYPE, info + "\n");
+        return new ApiResponse.Whole(200, Bodies.TYPE, info + "\n");
     }
 
     /** Falls back to a warning while the engine is down, because the cluster can still be read and changed. */

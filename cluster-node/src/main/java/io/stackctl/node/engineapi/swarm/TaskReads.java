@@ -39,7 +39,7 @@ final class TaskReads {
     }
 
     static Task find(ClusterState state, String id) throws ApiException {
-        return Found.one(
+        return ObjectResolver.one(
                 "task", id, () -> state.tasks().values(), task -> task.id().value(), task -> name(state, task));
     }
 
@@ -82,7 +82,7 @@ final class TaskReads {
      * stop.
      */
     private String service(String nameOrId) throws ApiException {
-        return Found.one(
+        return ObjectResolver.one(
                         "service",
                         nameOrId,
                         () -> Stream.concat(

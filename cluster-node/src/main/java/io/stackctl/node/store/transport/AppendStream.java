@@ -45,19 +45,19 @@ final class AppendStream {
 
     private final ClientCall<RaftRequest, RaftReply> call;
     private final ScheduledFuture<?> looks;
-    private final Pace pace;
+    private final ReplicationThrottle pace;
     private final Map<Long, Pending> pending = new TreeMap<>();
     private long sent;
     private boolean ended;
 
-    private AppendStream(ClientCall<RaftRequest, RaftReply> call, ScheduledExecutorService deadlines, Pace pace) {
+    private AppendStream(ClientCall<RaftRequest, RaftReply> call, ScheduledExecutorService deadlines, ReplicationThrottle pace) {
         this.call = call;
         this.pace = pace;
         this.looks = deadlines.scheduleWithFixedDelay(
                 this::look, DEADLINE_LOOK.toNanos(), DEADLINE_LOOK.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    static AppendStream open(Channel channel, ScheduledExecutorService deadlines, Pace pace) {
+    static AppendStream open(Channel channel, ScheduledExecutorService deadlines, ReplicationThrottle pace) {
         var options = CallOptions.DEFAULT.withExecutor(Runnable::run);
         var stream = new AppendStream(channel.newCall(RaftGrpc.getAppendMethod(), options), deadlines, pace);
         stream.call.start(stream.new Replies(), new Metadata());

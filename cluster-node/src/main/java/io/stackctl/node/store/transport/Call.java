@@ -89,7 +89,7 @@ enum Call {
                 RpcRequests.AppendEntriesRequest.parseFrom(body).getTerm();
             case INSTALL_SNAPSHOT ->
                 RpcRequests.InstallSnapshotRequest.parseFrom(body).getTerm();
-            case REQUEST_VOTE, TIMEOUT_NOW, PING, GET_FILE, READ_INDEX -> Leaders.Claim.NONE;
+            case REQUEST_VOTE, TIMEOUT_NOW, PING, GET_FILE, READ_INDEX -> LeaderFilter.Claim.NONE;
         };
     }
 

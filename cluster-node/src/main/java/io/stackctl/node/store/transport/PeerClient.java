@@ -37,7 +37,7 @@ final class PeerClient implements RpcClient {
     private final String self;
     private final PeerChannels channels;
     private final SnapshotTransit transit;
-    private final Pace pace;
+    private final ReplicationThrottle pace;
     private final Map<Endpoint, AppendStream> streams = new ConcurrentHashMap<>();
     private final Set<ManagedChannel> watched = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor(

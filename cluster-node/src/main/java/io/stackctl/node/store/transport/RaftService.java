@@ -31,7 +31,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
      *
      * @param leaders decides which leaders to accept
      */
-    public record Served(RaftServerService node, PeerChannels channels, SnapshotTransit transit, Leaders leaders) {}
+    public record Served(RaftServerService node, PeerChannels channels, SnapshotTransit transit, LeaderFilter leaders) {}
 
     /**
      * @param self this peer's name, without the port
@@ -177,7 +177,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
     }
 
     private Message file(SnapshotTransit transit, RpcRequests.GetFileRequest request, RpcRequestClosure done) {
-        var reply = SnapshotPieces.read(request, done);
+        var reply = SnapshotChunks.read(request, done);
         if (!(reply instanceof RpcRequests.GetFileResponse file) || file.hasErrorResponse()) {
             return reply;
         }

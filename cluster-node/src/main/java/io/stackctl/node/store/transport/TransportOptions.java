@@ -11,7 +11,7 @@ public final class TransportOptions extends NodeOptions {
     private final String self;
     private final PeerChannels channels;
     private final SnapshotTransit transit;
-    private final Pace pace = new Pace();
+    private final ReplicationThrottle pace = new ReplicationThrottle();
 
     /** @param self this peer's name, without the port */
     public TransportOptions(String self, PeerChannels channels, SnapshotTransit transit) {
@@ -32,7 +32,7 @@ public final class TransportOptions extends NodeOptions {
         return channels;
     }
 
-    Pace pace() {
+    ReplicationThrottle pace() {
         return pace;
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusException;
-import io.stackctl.node.control.api.StackLocks.Standing;
+import io.stackctl.node.control.api.StackLocks.ClaimStatus;
 import io.stackctl.wire.LockHolder;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,27 +29,27 @@ final class StackLocksTest {
         var first = claim("ann", "demo");
         var second = claim("bob", "demo");
         var third = claim("cid", "demo");
-        assertThat(locks.standing(first)).isEqualTo(new Standing.Granted());
+        assertThat(locks.standing(first)).isEqualTo(new ClaimStatus.Granted());
         assertThat(locks.standing(second)).isEqualTo(waitsFor("ann", "demo"));
         locks.end(first);
-        assertThat(locks.standing(first)).isEqualTo(new Standing.Over());
-        assertThat(locks.standing(second)).isEqualTo(new Standing.Granted());
+        assertThat(locks.standing(first)).isEqualTo(new ClaimStatus.Over());
+        assertThat(locks.standing(second)).isEqualTo(new ClaimStatus.Granted());
         assertThat(locks.standing(third)).isEqualTo(waitsFor("bob", "demo"));
     }
 
     @Test
     void stacksHaveNothingToDoWithOneAnother() throws StatusException {
-        assertThat(locks.standing(claim("ann", "demo"))).isEqualTo(new Standing.Granted());
-        assertThat(locks.standing(claim("bob", "shop"))).isEqualTo(new Standing.Granted());
+        assertThat(locks.standing(claim("ann", "demo"))).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.standing(claim("bob", "shop"))).isEqualTo(new ClaimStatus.Granted());
     }
 
     @Test
     void clientsWithSeveralStacksEachNeverWaitForOneAnother() throws StatusException {
         var ann = claim("ann", "a", "b");
         var bob = claim("bob", "b", "a");
-        assertThat(locks.standing(ann)).isEqualTo(new Standing.Granted());
+        assertThat(locks.standing(ann)).isEqualTo(new ClaimStatus.Granted());
         locks.end(ann);
-        assertThat(locks.standing(bob)).isEqualTo(new Standing.Granted());
+        assertThat(locks.standing(bob)).isEqualTo(new ClaimStatus.Granted());
     }
 
     @Test
@@ -59,8 +59,8 @@ final class StackLocksTest {
         var cid = claim("cid", "b");
         assertThat(locks.standing(cid)).isEqualTo(waitsFor("bob", "b"));
         locks.end(bob);
-        assertThat(locks.standing(cid)).isEqualTo(new Standing.Granted());
-        assertThat(locks.standing(ann)).isEqualTo(new Standing.Granted());
+        assertThat(locks.standing(cid)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.standing(ann)).isEqualTo(new ClaimStatus.Granted());
     }
 
     @Test
@@ -70,8 +70,8 @@ final class StackLocksTest {
         var cid = claim("cid", "demo");
         now = NOW.plusSeconds(60);
         locks.end(ann);
-        assertThat(locks.standing(bob)).isEqualTo(new Standing.Granted());
-        assertThat(locks.standing(cid)).isEqualTo(new Standing.Waits(new LockHolder("demo", "bob", "deploy", now)));
+        assertThat(locks.standing(bob)).isEqualTo(new ClaimStatus.Granted());
+        assertThat(locks.standing(cid)).isEqualTo(new ClaimStatus.Waits(new LockHolder("demo", "bob", "deploy", now)));
     }
 
     @Test
@@ -98,15 +98,15 @@ final class StackLocksTest {
         var bob = claim("bob", "demo");
         assertThat(locks.standing(bob)).isEqualTo(waitsFor("ann", "demo"));
         writing.close();
-        assertThat(locks.standing(bob)).isEqualTo(new Standing.Granted());
+        assertThat(locks.standing(bob)).isEqualTo(new ClaimStatus.Granted());
     }
 
     @Test
     void inAnotherTermTheLocksOfThisOneAreGone() throws StatusException {
         var ann = claim("ann", "demo");
         term = OptionalLong.of(2);
-        assertThat(locks.standing(ann)).isEqualTo(new Standing.Over());
-        assertThat(locks.standing(claim("bob", "demo"))).isEqualTo(new Standing.Granted());
+        assertThat(locks.standing(ann)).isEqualTo(new ClaimStatus.Over());
+        assertThat(locks.standing(claim("bob", "demo"))).isEqualTo(new ClaimStatus.Granted());
     }
 
     @Test
@@ -114,9 +114,9 @@ final class StackLocksTest {
         var before = claim("ann", "demo");
         var bob = claim("bob", "demo");
         var again = locks.claim(before.token(), stacks("demo"), "ann", "deploy");
-        assertThat(locks.standing(before)).isEqualTo(new Standing.Over());
+        assertThat(locks.standing(before)).isEqualTo(new ClaimStatus.Over());
         locks.end(before);
-        assertThat(locks.standing(again)).isEqualTo(new Standing.Granted());
+        assertThat(locks.standing(again)).isEqualTo(new ClaimStatus.Granted());
         assertThat(locks.standing(bob)).isEqualTo(waitsFor("ann", "demo"));
     }
 
@@ -157,7 +157,7 @@ final class StackLocksTest {
         return new TreeSet<>(List.of(names));
     }
 
-    private static Standing waitsFor(String who, String stack) {
-        return new Standing.Waits(new LockHolder(stack, who, "deploy", NOW));
+    private static ClaimStatus waitsFor(String who, String stack) {
+        return new ClaimStatus.Waits(new LockHolder(stack, who, "deploy", NOW));
     }
 }

@@ -9,7 +9,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.JoinToken;
-import io.stackctl.node.trust.NextRoot;
+import io.stackctl.node.trust.RootRotationStart;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
@@ -40,7 +40,7 @@ class RootRotationTest {
     }
 
     private ClusterState rotating() throws TrustException {
-        var begun = new NextRoot(trust, Optional.empty(), Instant.now()).begin(new NextRoot.Wish("", "", List.of()));
+        var begun = new RootRotationStart(trust, Optional.empty(), Instant.now()).begin(new RootRotationStart.RotationTarget("", "", List.of()));
         return ClusterState.EMPTY.with(
                 List.of(new Change.PutTrust(begun), new Change.PutNode(node(A)), new Change.PutNode(node(B))));
     }

@@ -31,14 +31,14 @@ class AppendStreamTest {
 
     @Test
     void whereTheStreamGoesOnTheSenderIsTold() {
-        var stream = AppendStream.open(new WithoutMemory(false), deadlines, new Pace());
+        var stream = AppendStream.open(new WithoutMemory(false), deadlines, new ReplicationThrottle());
         assertThatThrownBy(() -> send(stream)).isInstanceOf(OutOfMemoryError.class);
         assertThat(heard).isEmpty();
     }
 
     @Test
     void whereTheStreamEndsOverItTheWaiterIs() {
-        var stream = AppendStream.open(new WithoutMemory(true), deadlines, new Pace());
+        var stream = AppendStream.open(new WithoutMemory(true), deadlines, new ReplicationThrottle());
         assertThat(send(stream)).isTrue();
         assertThat(heard).hasSize(1);
         assertThat(send(stream)).isFalse();

@@ -26,7 +26,7 @@ final class ContainerReader {
     }
 
     /** {@code task} is the task template, which holds both the container spec and the log driver. */
-    ContainerSpec read(Part task) throws SpecException {
+    ContainerSpec read(RequestObject task) throws SpecException {
         var container = task.part("ContainerSpec");
         if (container.text("Image").isEmpty()) {
             throw new SpecException("ContainerSpec: image reference must be provided");
@@ -48,7 +48,7 @@ final class ContainerReader {
                 before.pull());
     }
 
-    private static Command command(Part container) throws SpecException {
+    private static Command command(RequestObject container) throws SpecException {
         return new Command(
                 container.texts("Command"),
                 container.texts("Args"),
@@ -61,7 +61,7 @@ final class ContainerReader {
                 container.has("Init") ? Optional.of(container.flag("Init")) : Optional.empty());
     }
 
-    private Naming naming(Part container) throws SpecException {
+    private Naming naming(RequestObject container) throws SpecException {
         var hosts = new ArrayList<Naming.Host>();
         for (var line : container.texts("Hosts")) {
             var words = line.strip().split("\\s+", -1);
@@ -79,7 +79,7 @@ final class ContainerReader {
                 dns.texts("Options"));
     }
 
-    private static Healthcheck health(Part check) throws SpecException {
+    private static Healthcheck health(RequestObject check) throws SpecException {
         int retries = check.count("Retries");
         return new Healthcheck(
                 check.texts("Test"),
@@ -92,7 +92,7 @@ final class ContainerReader {
 
     /** {@code kind} is the prefix of the field names: Secret or Config. */
     private static List<FileReference> files(
-            List<Part> files, String kind, Function<String, Optional<ContentVersion>> version) throws SpecException {
+            List<RequestObject> files, String kind, Function<String, Optional<ContentVersion>> version) throws SpecException {
         var read = new ArrayList<FileReference>();
         for (var file : files) {
             if (!file.has("File")) {
@@ -111,7 +111,7 @@ final class ContainerReader {
         return read;
     }
 
-    private static Optional<LogDriver> logs(Part task) throws SpecException {
+    private static Optional<LogDriver> logs(RequestObject task) throws SpecException {
         if (!task.has("LogDriver")) {
             return Optional.empty();
         }

@@ -9,7 +9,7 @@ import java.util.Optional;
 final class MountReader {
     private MountReader() {}
 
-    static List<MountSpec> read(List<Part> mounts) throws SpecException {
+    static List<MountSpec> read(List<RequestObject> mounts) throws SpecException {
         var read = new ArrayList<MountSpec>();
         for (var mount : mounts) {
             read.add(read(mount));
@@ -17,7 +17,7 @@ final class MountReader {
         return read;
     }
 
-    private static MountSpec read(Part mount) throws SpecException {
+    private static MountSpec read(RequestObject mount) throws SpecException {
         var target = mount.text("Target");
         boolean readOnly = mount.flag("ReadOnly");
         var type = mount.text("Type");
@@ -47,7 +47,7 @@ final class MountReader {
         };
     }
 
-    private static MountSpec volume(Part mount, String target, boolean readOnly) throws SpecException {
+    private static MountSpec volume(RequestObject mount, String target, boolean readOnly) throws SpecException {
         var options = mount.part("VolumeOptions");
         var driver = options.part("DriverConfig");
         return new MountSpec.Volume(

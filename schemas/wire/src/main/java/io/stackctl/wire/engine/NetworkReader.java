@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class NetworkReader {
     private NetworkReader() {}
 
-    public static NetworkSpec read(Part body) throws SpecException {
+    public static NetworkSpec read(RequestObject body) throws SpecException {
         if (body.flag("ConfigOnly") || !body.part("ConfigFrom").text("Network").isEmpty()) {
             throw new SpecException("ConfigOnly and ConfigFrom are not supported for cluster networks");
         }
@@ -30,7 +30,7 @@ public final class NetworkReader {
                 ipv6(body));
     }
 
-    private static List<NetworkSpec.Pool> pools(Part addresses) throws SpecException {
+    private static List<NetworkSpec.Pool> pools(RequestObject addresses) throws SpecException {
         if (!List.of("", "default").contains(addresses.text("Driver"))) {
             throw new SpecException("invalid IPAM driver " + addresses.text("Driver") + ": only default is supported");
         }
@@ -46,12 +46,12 @@ public final class NetworkReader {
         return pools;
     }
 
-    private static boolean isIpv6(Part pool) throws SpecException {
+    private static boolean isIpv6(RequestObject pool) throws SpecException {
         return pool.text("Subnet").contains(":");
     }
 
     /** Ignores the gateway and range of an IPv6 subnet, because clients send back what they read. */
-    private static Optional<NetworkSpec.Ipv6Pool> ipv6(Part body) throws SpecException {
+    private static Optional<NetworkSpec.Ipv6Pool> ipv6(RequestObject body) throws SpecException {
         var subnets = new ArrayList<Ipv6Subnet>();
         for (var pool : body.part("IPAM").parts("Config")) {
             if (isIpv6(pool)) {
@@ -73,7 +73,7 @@ public final class NetworkReader {
         return Optional.of(new NetworkSpec.Ipv6Pool(subnets.stream().findFirst()));
     }
 
-    private static NetworkSpec.Pool pool(Part pool) throws SpecException {
+    private static NetworkSpec.Pool pool(RequestObject pool) throws SpecException {
         var gateway = pool.given("Gateway");
         var address = gateway.flatMap(Ipv4Address::parse);
         if (gateway.isPresent() && address.isEmpty()) {

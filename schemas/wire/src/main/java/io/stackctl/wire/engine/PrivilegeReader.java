@@ -14,7 +14,7 @@ final class PrivilegeReader {
     private PrivilegeReader() {}
 
     /** {@code before} supplies the options that the Docker Engine API cannot express. */
-    static Privileges read(Part container, Privileges before) throws SpecException {
+    static Privileges read(RequestObject container, Privileges before) throws SpecException {
         var ulimits = new ArrayList<Privileges.Ulimit>();
         for (var limit : container.parts("Ulimits")) {
             ulimits.add(new Privileges.Ulimit(limit.text("Name"), limit.number("Soft"), limit.number("Hard")));
@@ -42,7 +42,7 @@ final class PrivilegeReader {
                 .toList();
     }
 
-    private static List<String> options(Part privileges, List<String> before) throws SpecException {
+    private static List<String> options(RequestObject privileges, List<String> before) throws SpecException {
         for (var name : List.of("CredentialSpec", "SELinuxContext", "Seccomp", "AppArmor")) {
             if (privileges.part(name).says()) {
                 throw new SpecException(

@@ -41,13 +41,13 @@ public final class SpecReader {
         this.known = known;
     }
 
-    public ServiceSpec read(Part spec) throws SpecException {
+    public ServiceSpec read(RequestObject spec) throws SpecException {
         var task = spec.part("TaskTemplate");
         if (!task.has("ContainerSpec") || !List.of("", "container").contains(task.text("Runtime"))) {
             throw new SpecException("mismatched Runtime and *Spec fields");
         }
         var endpoint = spec.part("EndpointSpec");
-        var mode = Words.of(EndpointMode.class, endpoint.text("Mode"), Defaults.ENDPOINT_MODE, "resolution mode");
+        var mode = EnumValues.of(EndpointMode.class, endpoint.text("Mode"), Defaults.ENDPOINT_MODE, "resolution mode");
         return new ServiceSpec(
                 spec.text("Name").isEmpty() ? before.name() : spec.text("Name"),
                 spec.pairs("Labels"),
@@ -68,7 +68,7 @@ public final class SpecReader {
                 before.schedule());
     }
 
-    private static Mode mode(Part mode) throws SpecException {
+    private static Mode mode(RequestObject mode) throws SpecException {
         var kinds = new ArrayList<Mode>();
         if (mode.has("Replicated")) {
             var replicated = mode.part("Replicated");
@@ -93,7 +93,7 @@ public final class SpecReader {
         return kinds.isEmpty() ? new Mode.Replicated(Defaults.REPLICAS) : kinds.getFirst();
     }
 
-    private static Resources resources(Part resources) throws SpecException {
+    private static Resources resources(RequestObject resources) throws SpecException {
         var limits = resources.part("Limits");
         var reservations = resources.part("Reservations");
         for (var part : List.of(limits, reservations)) {
@@ -118,9 +118,9 @@ public final class SpecReader {
                         reservations.number("NanoCPUs"), reservations.number("MemoryBytes"), generic));
     }
 
-    private static Restart restart(Part policy) throws SpecException {
+    private static Restart restart(RequestObject policy) throws SpecException {
         return new Restart(
-                Words.of(
+                EnumValues.of(
                         Restart.Condition.class,
                         policy.text("Condition"),
                         Defaults.RESTART.condition(),
@@ -130,7 +130,7 @@ public final class SpecReader {
                 policy.time("Window").orElse(Duration.ZERO));
     }
 
-    private static Rollout rollout(Part spec, String name) throws SpecException {
+    private static Rollout rollout(RequestObject spec, String name) throws SpecException {
         if (!spec.has(name)) {
             return Defaults.ROLLOUT;
         }
@@ -144,15 +144,15 @@ public final class SpecReader {
                 rollout.time("Delay").orElse(Duration.ZERO),
                 rollout.time("Monitor").filter(time -> !time.isZero()).orElse(Defaults.ROLLOUT.monitor()),
                 ratio,
-                Words.of(
+                EnumValues.of(
                         Rollout.OnFailure.class,
                         rollout.text("FailureAction"),
                         Defaults.ROLLOUT.onFailure(),
                         "FailureAction"),
-                Words.of(Rollout.Order.class, rollout.text("Order"), Defaults.ROLLOUT.order(), "Order"));
+                EnumValues.of(Rollout.Order.class, rollout.text("Order"), Defaults.ROLLOUT.order(), "Order"));
     }
 
-    private Placement placement(Part placement) throws SpecException {
+    private Placement placement(RequestObject placement) throws SpecException {
         var constraints = new ArrayList<Constraint>();
         for (var text : placement.texts("Constraints")) {
             switch (Constraint.parse(text)) {
@@ -178,7 +178,7 @@ public final class SpecReader {
                 before.placement().imagePlatforms());
     }
 
-    private List<NetworkAttachment> networks(List<Part> networks) throws SpecException {
+    private List<NetworkAttachment> networks(List<RequestObject> networks) throws SpecException {
         var attachments = new TreeMap<String, NetworkAttachment>();
         for (var network : networks) {
             var name = known.network(network.text("Target"));
@@ -192,10 +192,10 @@ public final class SpecReader {
         return List.copyOf(attachments.values());
     }
 
-    private List<PortSpec> ports(List<Part> ports, EndpointMode endpoint) throws SpecException {
+    private List<PortSpec> ports(List<RequestObject> ports, EndpointMode endpoint) throws SpecException {
         var read = new ArrayList<PortSpec>();
         for (var port : ports) {
-            var mode = Words.of(
+            var mode = EnumValues.of(
                     PortSpec.PublishMode.class, port.text("PublishMode"), Defaults.PUBLISH_MODE, "PublishMode");
             if (mode == PortSpec.PublishMode.INGRESS && endpoint == EndpointMode.DNSRR) {
                 throw new SpecException("EndpointSpec: port published with ingress mode can't be used with dnsrr mode");
@@ -206,14 +206,14 @@ public final class SpecReader {
         return read;
     }
 
-    private PortSpec port(Part port, PortSpec.PublishMode mode) throws SpecException {
+    private PortSpec port(RequestObject port, PortSpec.PublishMode mode) throws SpecException {
         int target = port.count("TargetPort");
         int published = port.count("PublishedPort");
         if (target < 1 || target > 65_535 || published > 65_535) {
             throw new SpecException("EndpointSpec: invalid port " + (published > 65_535 ? published : target) + ": must be between 1 and 65535");
         }
         var protocol =
-                Words.of(PortSpec.Protocol.class, port.text("Protocol"), Defaults.PROTOCOL, "port protocol");
+                EnumValues.of(PortSpec.Protocol.class, port.text("Protocol"), Defaults.PROTOCOL, "port protocol");
         var outside = published == 0 ? Optional.<Integer>empty() : Optional.of(published);
         var same = before.ports().stream()
                 .filter(own -> own.target() == target

@@ -36,7 +36,7 @@ final class DamagedStateTest {
     private static final NodeId NODE = new NodeId("n1");
 
     private final Quarantines quarantines = new Quarantines(InstantSource.system(), () -> {});
-    private final ContainedPictures pictures = new ContainedPictures(quarantines);
+    private final ContainedNodeStates pictures = new ContainedNodeStates(quarantines);
     private final ClusterState intact = ClusterState.EMPTY.with(service("good")).with(service("bad"));
     private final ClusterState damaged = intact.with(new Change.RemoveSpec(key("bad")));
 

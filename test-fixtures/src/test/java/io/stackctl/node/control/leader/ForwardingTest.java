@@ -29,7 +29,7 @@ import io.stackctl.cluster.Trust;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.wire.FieldFormats;
-import io.stackctl.wire.MetadataRoom;
+import io.stackctl.wire.MetadataLimit;
 import io.stackctl.wire.ReaderFormat;
 import io.stackctl.wire.proto.RaftGrpc;
 import io.stackctl.wire.proto.RaftReply;
@@ -153,11 +153,11 @@ class ForwardingTest {
         var follower = serve(new Echo("follower"), to(Optional.of(leader)));
 
         var _ = RaftGrpc.newBlockingStub(follower)
-                .withInterceptors(ReaderFormat.told(), MetadataRoom.told())
+                .withInterceptors(ReaderFormat.told(), MetadataLimit.told())
                 .call(request(1));
 
         assertThat(ReaderFormat.of(heard.get())).isEqualTo(FieldFormats.newest());
-        assertThat(MetadataRoom.of(heard.get())).isEqualTo(MetadataRoom.BYTES);
+        assertThat(MetadataLimit.of(heard.get())).isEqualTo(MetadataLimit.BYTES);
     }
 
     @Test

@@ -107,7 +107,7 @@ final class AgentSessionTest {
 
         assertThat(pieces)
                 .allSatisfy(
-                        piece -> assertThat(piece.getContent().size()).isLessThanOrEqualTo(ContentPieces.PIECE_BYTES));
+                        piece -> assertThat(piece.getContent().size()).isLessThanOrEqualTo(ContentChunks.PIECE_BYTES));
         assertThat(ByteString.copyFrom(
                         pieces.stream().map(ContentPiece::getContent).toList()))
                 .isEqualTo(content);
@@ -145,7 +145,7 @@ final class AgentSessionTest {
     }
 
     private static ByteString content() {
-        var bytes = new byte[3 * ContentPieces.PIECE_BYTES + 17];
+        var bytes = new byte[3 * ContentChunks.PIECE_BYTES + 17];
         new Random(1).nextBytes(bytes);
         return ByteString.copyFrom(bytes);
     }

@@ -1,0 +1,224 @@
+package io.stackctl.node.agent;
+
+import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.agent.task.Reporter;
+import io.stackctl.node.agent.thread.WakeSignal;
+import io.stackctl.node.agent.thread.RetryBackoff;
+import io.stackctl.node.agent.thread.Threads;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.limits.Limits;
+import io.stackctl.node.measure.DurationHistogram;
+import io.stackctl.view.NodePicture;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the latest desired node state to DNS and load balancing, saves it to disk, and reports the applied revision.
+ * Failures are retried until they succeed or a newer state arrives.
+ */
+final class DesiredStateApplier implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DesiredStateApplier.class);
+
+    /** The wait time when no work is pending. */
+    private static final Duration IDLE = Duration.ofHours(1);
+
+    private final Worker worker;
+    private final Reporter reporter;
+    private final DataPlane plane;
+    private final LocalState disk;
+    private final Consumer<Revision> onFollowed;
+    private final WakeSignal news = new WakeSignal();
+    private final DurationHistogram follows = new DurationHistogram();
+    private final SyncStatus sync;
+    private final Thread thread;
+    private volatile Optional<PendingState> latest = Optional.empty();
+    private Optional<NodePicture> keptPicture = Optional.empty();
+    private Map<TaskKey, Status> keptStatuses = Map.of();
+    private long keptAt;
+
+    /** A network may have been removed: its bridge, tunnel and rules must be set up again although the desired state is unchanged. */
+    private final AtomicBoolean networkLost = new AtomicBoolean();
+
+    /** {@code kept} means that the state was read from disk and no manager has confirmed it yet. */
+    private record PendingState(NodePicture picture, boolean kept) {}
+
+    DesiredStateApplier(Worker worker, Reporter reporter, DataPlane plane, LocalState disk, Consumer<Revision> onFollowed) {
+        this.worker = worker;
+        this.reporter = reporter;
+        this.plane = plane;
+        this.disk = disk;
+        this.onFollowed = onFollowed;
+        this.sync = new SyncStatus(worker.leases()::now);
+        this.thread = Thread.ofVirtual().name("follower").unstarted(this::run);
+    }
+
+    void start() {
+        worker.onNetworkLoss(() -> {
+            networkLost.set(true);
+            news.raise();
+        });
+        thread.start();
+    }
+
+    /** The time taken to apply each new desired node state. */
+    DurationHistogram.Counted times() {
+        return follows.counted();
+    }
+
+    /** Returns whether this precedence is at least that of every state applied so far, including before a restart. */
+    boolean mayFollow(long precedence) {
+        return disk.advance(precedence);
+    }
+
+    void follow(NodePicture picture) {
+        latest = Optional.of(new PendingState(picture, false));
+        news.raise();
+    }
+
+    /** Applies the saved state until a manager is reachable. */
+    void resume(NodePicture kept) {
+        latest = Optional.of(new PendingState(kept, true));
+        news.raise();
+    }
+
+    /** Why the latest desired state is not applied; empty if it is, or has been pending only briefly. */
+    String syncError() {
+        return sync.cause();
+    }
+
+    /** Signals that a task status changed and must be saved with the desired node state. */
+    void statusChanged() {
+        news.raise();
+    }
+
+    private void run() {
+        var followed = Optional.<PendingState>empty();
+        var pauses = new RetryBackoff(Limits.ENGINE_RETRY_FIRST, Limits.ENGINE_RETRY_LONGEST);
+        var wait = IDLE;
+        try {
+            while (true) {
+                await(wait);
+                var told = latest;
+                if (told.isEmpty()) {
+                    continue;
+                }
+                var picture = told.get().picture();
+                // Saving and applying are independent. The revision is confirmed once both are done.
+                var keeping = CompletableFuture.supplyAsync(() -> keep(picture), Thread::startVirtualThread);
+                if (networkLost.getAndSet(false)) {
+                    followed = Optional.empty();
+                }
+                boolean served = told.equals(followed);
+                try {
+                    served = served || serve(told.get(), pauses, keeping);
+                } finally {
+                    sync.begin(SyncStatus.Step.DISK);
+                    wait = keeping.join() ? IDLE : AgentLimits.KEEP_STATUSES_EVERY;
+                    sync.idle();
+                }
+                if (served) {
+                    followed = told;
+                    pauses.reset();
+                } else {
+                    wait = pauses.next();
+                }
+            }
+        } catch (InterruptedException _) {
+            // The daemon is stopping.
+        }
+    }
+
+    /** Waits for a signal, and compacts the saved state if the node stays idle. */
+    private void await(Duration atMost) throws InterruptedException {
+        if (!atMost.equals(IDLE)) {
+            news.await(atMost);
+        } else if (!news.await(AgentLimits.KEEP_WHOLE_AFTER)) {
+            disk.tryToCompact();
+            news.await(IDLE);
+        }
+    }
+
+    /**
+     * Saves a new desired state immediately. Statuses arrive in bursts, so their writes are batched. Returns false if
+     * data remains to be written.
+     */
+    private boolean keep(NodePicture picture) {
+        var statuses = reporter.statuses();
+        boolean newPicture = !picture.equals(keptPicture.orElse(null));
+        if (!newPicture && statuses.equals(keptStatuses)) {
+            return true;
+        }
+        if (!newPicture && System.nanoTime() - keptAt < AgentLimits.KEEP_STATUSES_EVERY.toNanos()) {
+            return false;
+        }
+        keptAt = System.nanoTime();
+        try {
+            disk.write(picture, statuses);
+            keptPicture = Optional.of(picture);
+            keptStatuses = statuses;
+            return true;
+        } catch (IOException failure) {
+            LOG.warn("cannot save the node's task state to disk: {}", failure.toString());
+            return false;
+        }
+    }
+
+    /**
+     * Returns false if a retry is needed. Failing to create a bridge does not delay confirming the revision, because no
+     * container can be on that bridge yet. Its DNS server starts once the bridge exists.
+     */
+    private boolean serve(PendingState told, RetryBackoff pauses, CompletableFuture<Boolean> keeping) throws InterruptedException {
+        var picture = told.picture();
+        var trouble = Optional.<String>empty();
+        try {
+            sync.begin(SyncStatus.Step.ENGINE);
+            worker.ensureNetworks();
+        } catch (RuntimeFailure failure) {
+            trouble = Optional.of(failure.text());
+        }
+        try {
+            sync.begin(SyncStatus.Step.KERNEL);
+            long begun = System.nanoTime();
+            if (told.kept()) {
+                plane.resume(picture);
+            } else {
+                plane.follow(picture);
+            }
+            worker.served(picture);
+            follows.since(begun);
+            sync.applied();
+            sync.begin(SyncStatus.Step.DISK);
+            var _ = keeping.join();
+            onFollowed.accept(picture.revision());
+        } catch (IOException failure) {
+            trouble = Optional.of(failure.toString());
+            sync.failed(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+        }
+        if (trouble.isPresent() && pauses.tries() == 0) {
+            LOG.warn("DNS and load balancer updates for revision {} are not applied yet: {}", picture.revision(), trouble.get());
+        }
+        return trouble.isEmpty();
+    }
+
+    /** After this returns, nothing more is written to disk. */
+    @Override
+    public void close() {
+        boolean ran = thread.isAlive();
+        Threads.end(List.of(thread), Limits.CLOSE_WAIT);
+        if (ran && !thread.isAlive()) {
+            disk.tryToCompact();
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.stackctl.node.agent;
+
+import io.stackctl.node.limits.Limits;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/*
+ * Managers do not wait for a node that they have marked down after a number of missed heartbeats. They may keep sending
+ * until they close its session, so the node starts counting that much later and uses a lower threshold. Overestimating
+ * an outage is safe: tasks only wait for other tasks to stop.
+ */
+/** Tracks how long the node was disconnected from the managers before each session. */
+public final class DisconnectionTracker {
+    private static final int HEARTBEATS = Limits.HEARTBEATS_OF_DOWN_TIME - Limits.HEARTBEATS_MISSED;
+
+    private final Supplier<Duration> clock;
+    private Optional<Duration> heard = Optional.empty();
+    private boolean mattered;
+
+    /** {@code clock} must keep running while the host is suspended. */
+    DisconnectionTracker(Supplier<Duration> clock) {
+        this.clock = clock;
+    }
+
+    /** Records a message from a manager. */
+    synchronized void heard() {
+        heard = Optional.of(clock.get());
+    }
+
+    /** Records the start of a session with the given heartbeat interval. */
+    public synchronized void over(Duration heartbeat) {
+        var least = heartbeat.multipliedBy(HEARTBEATS);
+        mattered |=
+                heard.map(last -> clock.get().minus(last).compareTo(least) > 0).orElse(true);
+        heard();
+    }
+
+    /** Returns whether the managers may have marked the node down since the last call. */
+    public synchronized boolean mattered() {
+        boolean answer = mattered;
+        mattered = false;
+        return answer;
+    }
+}

@@ -1,0 +1,183 @@
+package io.stackctl.node.agent.probe;
+
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.loop.ProbeResult;
+import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.wire.proto.EncryptedWayMessage;
+import io.stackctl.wire.proto.NodeWayMessage;
+import io.stackctl.wire.proto.ProbeReport;
+import io.stackctl.wire.proto.ProbeRequest;
+import io.stackctl.wire.proto.ProbeTargetMessage;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Runs this node's part of a connectivity check, one step per manager request and one probe at a time. */
+public final class ConnectivityProber implements AutoCloseable {
+    private final NodeId self;
+    private final int port;
+    private final Function<Ipv4Address, Optional<Boolean>> encrypted;
+    private Optional<Running> running = Optional.empty();
+
+    private record Running(String id, ProbeResponder door) {}
+
+    /** {@code port} is the UDP and TCP port that other nodes send to; 0 picks a free port. */
+    public ConnectivityProber(NodeId self, int port) {
+        this(self, port, _ -> Optional.empty());
+    }
+
+    /** {@code encrypted} returns whether a node responds to encrypted packets; empty if this node sends it none. */
+    public ConnectivityProber(NodeId self, int port, Function<Ipv4Address, Optional<Boolean>> encrypted) {
+        this.encrypted = encrypted;
+        this.self = self;
+        this.port = port;
+    }
+
+    /** Runs one step, which may take several seconds. */
+    public ProbeReport answer(ProbeRequest request) {
+        var report = ProbeReport.newBuilder().setId(request.getId()).setNodeId(self.value());
+        if (request.hasListen()) {
+            listen(request, report);
+        } else if (request.hasWays()) {
+            look(request, report);
+        } else if (request.hasEnd()) {
+            end(request, report);
+        } else {
+            report.setProblem("its daemon is too old for this check");
+        }
+        return report.build();
+    }
+
+    private synchronized void listen(ProbeRequest request, ProbeReport.Builder report) {
+        close();
+        try {
+            var members = request.getListen().getMembersList().stream()
+                    .map(ConnectivityProber::address)
+                    .collect(Collectors.toSet());
+            var door = ProbeResponder.open(address(request.getOwn()), port, word(request), members);
+            running = Optional.of(new Running(request.getId(), door));
+            CompletableFuture.delayedExecutor(ProbeLimits.DOOR.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(door::close);
+            report.setUdpPort(door.udpPort()).setTcpPort(door.tcpPort());
+        } catch (IOException failure) {
+            report.setProblem("it cannot listen on its overlay address: " + failure.getMessage());
+        }
+    }
+
+    private void look(ProbeRequest request, ProbeReport.Builder report) {
+        var targets = request.getWays().getTargetsList();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var ways = targets.subList(0, Math.min(targets.size(), ProbeLimits.TARGETS)).stream()
+                    .map(target -> way(request, target, threads))
+                    .toList();
+            ways.forEach(way -> report.addWays(way.join()));
+        }
+    }
+
+    /** Runs the checks concurrently, so that the timeouts of a path with several faults do not add up. */
+    private CompletableFuture<NodeWayMessage> way(ProbeRequest request, ProbeTargetMessage target, Executor threads) {
+        var daemon = CompletableFuture.supplyAsync(
+                () -> target.getDaemon().isEmpty() ? "" : knock(target.getDaemon()), threads);
+        var encrypted = CompletableFuture.supplyAsync(() -> encrypted(new Ipv4Address(target.getAddress())), threads);
+        return CompletableFuture.supplyAsync(() -> tunnel(request, target), threads)
+                .thenCombine(daemon, NodeWayMessage.Builder::setDaemonProblem)
+                .thenCombine(encrypted, NodeWayMessage.Builder::setEncrypted)
+                .thenApply(NodeWayMessage.Builder::build);
+    }
+
+    private NodeWayMessage.Builder tunnel(ProbeRequest request, ProbeTargetMessage target) {
+        var way = NodeWayMessage.newBuilder().setFrom(self.value()).setTo(target.getNodeId());
+        var own = address(request.getOwn());
+        int mtu = mtu(own);
+        if (target.getUdpPort() > 0 && mtu > 0) {
+            var probe = new NetworkPathProbe(own, word(request), mtu);
+            int passes = probe.largest(new InetSocketAddress(address(target.getAddress()), target.getUdpPort()));
+            way.setTunnel(true).setMtu(mtu).setPasses(passes).setDatagrams(passes > 0);
+            if (passes > 0) {
+                way.setStreamProblem(
+                        probe.stream(new InetSocketAddress(address(target.getAddress()), target.getTcpPort())));
+            }
+        }
+        return way;
+    }
+
+    /** Retries, because two nodes that just began sharing a network may still be exchanging keys. */
+    private EncryptedWayMessage encrypted(Ipv4Address other) {
+        long end = System.nanoTime() + ProbeLimits.HANDSHAKE.toNanos();
+        var answers = encrypted.apply(other);
+        while (answers.equals(Optional.of(false)) && System.nanoTime() - end < 0) {
+            try {
+                TimeUnit.NANOSECONDS.sleep(ProbeLimits.DATAGRAM.toNanos());
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+            answers = encrypted.apply(other);
+        }
+        return answers.map(does ->
+                        does ? EncryptedWayMessage.ENCRYPTED_WAY_ANSWERS : EncryptedWayMessage.ENCRYPTED_WAY_SILENT)
+                .orElse(EncryptedWayMessage.ENCRYPTED_WAY_UNSPECIFIED);
+    }
+
+    private static String knock(String daemon) {
+        return PeerAddress.parse(daemon)
+                .map(address -> switch (ProbeResult.on(address)) {
+                    case OPENED -> "";
+                    case REFUSED -> daemon + " refused the connection";
+                    case SILENCE -> daemon + " does not respond";
+                })
+                .orElse("its address is unknown");
+    }
+
+    private synchronized void end(ProbeRequest request, ProbeReport.Builder report) {
+        running.filter(probe -> probe.id.equals(request.getId())).ifPresent(probe -> {
+            probe.door
+                    .heard()
+                    .forEach(other ->
+                            report.addHeard(ByteBuffer.wrap(other.getAddress()).getInt()));
+            close();
+        });
+    }
+
+    /** Returns the token that starts all data that nodes exchange for this probe. */
+    private static byte[] word(ProbeRequest request) {
+        return request.getId().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns 0 if no interface has the address. */
+    private static int mtu(InetAddress own) {
+        try {
+            var face = NetworkInterface.getByInetAddress(own);
+            return face == null ? 0 : face.getMTU();
+        } catch (IOException gone) {
+            return 0;
+        }
+    }
+
+    private static InetAddress address(int bits) {
+        try {
+            return InetAddress.getByAddress(
+                    ByteBuffer.allocate(Integer.BYTES).putInt(bits).array());
+        } catch (UnknownHostException impossible) {
+            throw new IllegalStateException("four bytes are always a valid IPv4 address", impossible);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        running.ifPresent(probe -> probe.door.close());
+        running = Optional.empty();
+    }
+}

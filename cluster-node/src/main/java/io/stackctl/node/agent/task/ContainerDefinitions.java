@@ -1,0 +1,195 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.ContainerDefinition.Endpoint;
+import io.stackctl.node.docker.ContainerDefinition.FileBind;
+import io.stackctl.node.docker.ContainerDefinition.Networking;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.ResolverDefaults;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.NetworkAttachment;
+import io.stackctl.view.NetworkAssignment;
+import io.stackctl.view.TaskAssignment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Translates a task assignment into the definition of its container on this node. */
+public final class ContainerDefinitions {
+    /** The engine's predefined networks, which a service may use instead of a cluster network. */
+    private static final Predicate<String> PREDEFINED = List.of("host", "none", "bridge")::contains;
+
+    /**
+     * Resolver options that only a service can set. Inherited from the host, they would make the resolver try search
+     * domains before or instead of the service name, or give up while the daemon restarts.
+     */
+    private static final Predicate<String> NOT_INHERITED =
+            Pattern.compile("(ndots|attempts):.*|no[-_]tld[-_]query").asMatchPredicate();
+
+    private ContainerDefinitions() {}
+
+    /** {@code networks} lists the networks of the task's addresses, in the same order. */
+    public static ContainerDefinition of(
+            TaskAssignment task,
+            Owner owner,
+            List<NetworkAssignment> networks,
+            List<FileBind> files,
+            TaskTemplate template)
+            throws RuntimeFailure {
+        var spec = task.spec();
+        var hostname = spec.container().naming().hostname();
+        return new ContainerDefinition(
+                Labels.containerName(task),
+                task.key().task().value(),
+                spec,
+                Labels.of(task, owner),
+                environment(task, template),
+                hostname.isPresent() ? Optional.of(template.expand(hostname.get())) : hostname,
+                mounts(task, template),
+                files,
+                networking(task, networks));
+    }
+
+    /** Returns the spec's variables plus the generic resources that the scheduler reserved. */
+    private static List<String> environment(TaskAssignment task, TaskTemplate template) throws RuntimeFailure {
+        var environment = new ArrayList<String>();
+        for (var variable : task.spec().container().command().environment()) {
+            int value = variable.indexOf('=') + 1;
+            environment.add(variable.substring(0, value) + template.expand(variable.substring(value)));
+        }
+        task.spec()
+                .resources()
+                .reservation()
+                .generic()
+                .forEach((kind, count) ->
+                        environment.add("DOCKER_RESOURCE_" + kind.toUpperCase(Locale.ROOT) + "=" + count));
+        return environment;
+    }
+
+    private static List<MountSpec> mounts(TaskAssignment task, TaskTemplate template) throws RuntimeFailure {
+        var mounts = new ArrayList<MountSpec>();
+        for (var mount : task.spec().container().mounts()) {
+            mounts.add(expanded(mount, template));
+        }
+        return mounts;
+    }
+
+    private static MountSpec expanded(MountSpec mount, TaskTemplate template) throws RuntimeFailure {
+        var target = template.expand(mount.target());
+        return switch (mount) {
+            case MountSpec.Bind bind ->
+                new MountSpec.Bind(
+                        template.expand(bind.source()),
+                        target,
+                        bind.readOnly(),
+                        bind.propagation(),
+                        bind.createSource());
+            case MountSpec.Volume volume ->
+                new MountSpec.Volume(
+                        volume.name().isPresent()
+                                ? Optional.of(template.expand(volume.name().get()))
+                                : volume.name(),
+                        target,
+                        volume.readOnly(),
+                        volume.noCopy(),
+                        volume.subpath(),
+                        expanded(volume.labels(), template),
+                        volume.driver().isPresent()
+                                ? Optional.of(new MountSpec.Driver(
+                                        volume.driver().get().name(),
+                                        expanded(volume.driver().get().options(), template)))
+                                : volume.driver());
+            case MountSpec.Tmpfs tmpfs ->
+                new MountSpec.Tmpfs(target, tmpfs.readOnly(), tmpfs.sizeBytes(), tmpfs.mode());
+            case MountSpec.NamedPipe pipe ->
+                new MountSpec.NamedPipe(template.expand(pipe.source()), target, pipe.readOnly());
+        };
+    }
+
+    private static SortedMap<String, String> expanded(SortedMap<String, String> values, TaskTemplate template)
+            throws RuntimeFailure {
+        var expanded = new TreeMap<String, String>();
+        for (var entry : values.entrySet()) {
+            expanded.put(entry.getKey(), template.expand(entry.getValue()));
+        }
+        return expanded;
+    }
+
+    private static Networking networking(TaskAssignment task, List<NetworkAssignment> networks) {
+        if (networks.isEmpty()) {
+            var mode = task.spec().networks().stream()
+                    .map(NetworkAttachment::network)
+                    .filter(PREDEFINED)
+                    .findFirst();
+            return new Networking.Predefined(mode.orElse("bridge"));
+        }
+        var endpoints = new ArrayList<Endpoint>();
+        for (int i = 0; i < networks.size(); i++) {
+            var network = networks.get(i);
+            var address = task.addresses().get(i).address();
+            endpoints.add(new Endpoint(
+                    network.id().value(),
+                    address,
+                    options(task, network),
+                    network.ipv6().map(subnet -> subnet.beside(address)),
+                    Optional.of(network.gateway())));
+        }
+        return new Networking.Own(endpoints);
+    }
+
+    private static SortedMap<String, String> options(TaskAssignment task, NetworkAssignment network) {
+        return task.spec().networks().stream()
+                .filter(attachment -> attachment.network().equals(network.spec().name()))
+                .map(NetworkAttachment::driverOptions)
+                .findFirst()
+                .orElse(Immutable.emptyMap());
+    }
+
+    /**
+     * Returns the container's resolv.conf, which points to the node's DNS server on the bridge of its first network.
+     * Empty for a container on no cluster network, which keeps the engine's file.
+     */
+    public static Optional<String> resolvConf(
+            TaskAssignment task, List<NetworkAssignment> networks, ResolverDefaults defaults) {
+        if (networks.isEmpty()) {
+            return Optional.empty();
+        }
+        var naming = task.spec().container().naming();
+        var text = new StringBuilder("nameserver ")
+                .append(networks.getFirst().gateway())
+                .append('\n');
+        // Queries for external domains would get no response.
+        boolean closed = naming.servers().isEmpty()
+                && networks.stream().allMatch(network -> network.spec().internal());
+        var inherited = new ResolverDefaults(
+                closed ? List.of() : defaults.search(),
+                defaults.options().stream().filter(NOT_INHERITED.negate()).toList());
+        var chosen = new ResolverDefaults(naming.search(), naming.options()).or(inherited);
+        // A single dot means no search domains.
+        var search =
+                chosen.search().stream().filter(domain -> !domain.equals(".")).toList();
+        if (!search.isEmpty()) {
+            text.append("search ").append(String.join(" ", search)).append('\n');
+        }
+        var options = new ArrayList<>(chosen.options());
+        // Use the resolver's maximum number of attempts, so that queries survive a daemon restart.
+        for (var usual : List.of("attempts:5", "ndots:0")) {
+            var name = usual.substring(0, usual.indexOf(':') + 1);
+            if (options.stream().noneMatch(option -> option.startsWith(name))) {
+                options.addFirst(usual);
+            }
+        }
+        return Optional.of(text.append("options ")
+                .append(String.join(" ", options))
+                .append('\n')
+                .toString());
+    }
+}

@@ -1,0 +1,119 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.node.agent.process.BootClock;
+import io.stackctl.node.agent.process.OpenPorts;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.view.TaskAssignment;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/*
+ * A program needs time after starting before it accepts connections. A health check covers that gap. Without one, the
+ * task would get traffic immediately and refuse connections. The service's published ports show where it will listen,
+ * so the kernel can be checked. The image's EXPOSE is not used, because background workers often share a server's
+ * image.
+ */
+/** Checks whether a task without a health check accepts connections yet. Used by one runner; not thread-safe. */
+final class ListeningPortCheck {
+    /** The poll interval is the time waited so far divided by this value, so polling slows down over time. */
+    private static final int PART = 16;
+
+    private final TaskRunnerContext tools;
+    private final BootClock clock;
+    private Optional<Duration> since = Optional.empty();
+    /** Whether the task has been a load balancer backend. From then on, the load balancers' target ports apply. */
+    private boolean served;
+
+    ListeningPortCheck(TaskRunnerContext tools) {
+        this.tools = tools;
+        this.clock = tools.leases().clock();
+    }
+
+    /**
+     * The result of checking a running container's ports.
+     *
+     * @param ready whether the task should get traffic: it listens, has no port to wait for, or the wait has timed out
+     * @param complaint the message for the user if the task does not listen; empty at first, because most tasks start
+     *     listening quickly
+     * @param again the delay until the next check
+     */
+    record Answer(boolean ready, Optional<String> complaint, Optional<Duration> again) {
+        private static final Answer READY = new Answer(true, Optional.empty(), Optional.empty());
+
+        /** Also true if the task has no port to listen on. */
+        boolean listens() {
+            return again.isEmpty();
+        }
+    }
+
+    Answer ask(TaskAssignment task, ContainerState container) {
+        var ports = ports(task);
+        // If the ports were visible before and are not now, the process has exited. The engine will report that.
+        var open = ports.isEmpty()
+                ? Optional.<OpenPorts>empty()
+                : tools.processes().openPorts(container).or(() -> since.map(_ -> OpenPorts.NONE));
+        if (open.isEmpty() || ports.stream().anyMatch(open.get().outside()::contains)) {
+            return Answer.READY;
+        }
+        var from = since.orElseGet(clock::uptime);
+        since = Optional.of(from);
+        var waited = clock.uptime().minus(from);
+        return new Answer(
+                waited.compareTo(patience(task)) >= 0,
+                waited.compareTo(AgentLimits.LISTEN_SILENCE) >= 0
+                        ? Optional.of(complaint(ports, open.get()))
+                        : Optional.empty(),
+                Optional.of(pause(waited)));
+    }
+
+    /**
+     * Returns the ports of which the program must listen on at least one; empty if none is required. A service's ports
+     * can change while its tasks keep running with their original spec.
+     */
+    private Set<Integer> ports(TaskAssignment task) {
+        var ports = new TreeSet<Integer>();
+        if (isSandboxed(task)) {
+            return ports;
+        }
+        var targets = tools.publications().targets(task.key());
+        served |= !targets.isEmpty();
+        ports.addAll(targets);
+        for (var port : task.spec().ports()) {
+            boolean counts = port.mode() == PortSpec.PublishMode.HOST || !served;
+            if (port.protocol() == PortSpec.Protocol.TCP && counts) {
+                ports.add(port.target());
+            }
+        }
+        return ports;
+    }
+
+    /** A custom runtime may have its own kernel, whose sockets are not visible to the host. */
+    private static boolean isSandboxed(TaskAssignment task) {
+        return task.spec().container().access().runtime().isPresent();
+    }
+
+    /** Capped at half the progress deadline, so that this wait alone does not fail the task. */
+    private static Duration patience(TaskAssignment task) {
+        var half = task.spec().pace().progressDeadline().dividedBy(2);
+        return half.compareTo(AgentLimits.LISTEN_PATIENCE) < 0 ? half : AgentLimits.LISTEN_PATIENCE;
+    }
+
+    private static Duration pause(Duration waited) {
+        var part = waited.dividedBy(PART);
+        if (part.compareTo(AgentLimits.LISTEN_LOOK) < 0) {
+            return AgentLimits.LISTEN_LOOK;
+        }
+        return part.compareTo(AgentLimits.LISTEN_LOOK_LONGEST) < 0 ? part : AgentLimits.LISTEN_LOOK_LONGEST;
+    }
+
+    private static String complaint(Set<Integer> ports, OpenPorts open) {
+        var inside = ports.stream().filter(open.loopback()::contains).findFirst();
+        return inside.map(port -> "the container listens on port " + port + " only on the loopback interface; configure it to listen on 0.0.0.0 instead of 127.0.0.1")
+                .orElseGet(() -> "nothing in the container is listening on port " + ports.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
+    }
+}

@@ -1,0 +1,59 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.TaskAddress;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.TaskAssignment;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/*
+ * Managers stop a task once every node has removed it from DNS and load balancing, but they do not wait for a
+ * disconnected node, which keeps its last state. After reconnecting, that node may be told to stop a task to which it
+ * still routes connections.
+ */
+/** Tracks which tasks this node's DNS and published ports still route to, and which therefore cannot be stopped yet. */
+public final class LocalRoutingTracker {
+    private Optional<NodePicture> followed = Optional.empty();
+
+    /**
+     * Records the state that is applied to DNS and load balancing, or that was applied when the previous daemon
+     * stopped.
+     */
+    public synchronized void follow(NodePicture picture) {
+        followed = Optional.of(picture);
+        notifyAll();
+    }
+
+    /** Blocks until this node routes no new connections to the task, or a timeout passes. */
+    synchronized void awaitNone(TaskAssignment task) throws InterruptedException {
+        long end = System.nanoTime() + AgentLimits.OWN_TRAFFIC.toNanos();
+        for (long left = end - System.nanoTime(); left > 0 && reaches(task); left = end - System.nanoTime()) {
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+    }
+
+    private boolean reaches(TaskAssignment task) {
+        return followed.filter(picture -> publishes(picture, task)
+                        || task.addresses().stream().anyMatch(address -> names(picture, address)))
+                .isPresent();
+    }
+
+    private static boolean publishes(NodePicture picture, TaskAssignment task) {
+        return picture.frontends().stream()
+                .flatMap(frontend -> frontend.backends().stream())
+                .anyMatch(backend -> backend.task().equals(task.key()));
+    }
+
+    private static boolean names(NodePicture picture, TaskAddress task) {
+        boolean byServiceAddress = picture.services()
+                .getOrDefault(task.network(), Table.empty())
+                .values()
+                .anyMatch(tasks -> tasks.contains(task.address()));
+        return byServiceAddress
+                || Optional.ofNullable(picture.zones().get(task.network())).stream()
+                        .flatMap(zone -> zone.names().values().stream())
+                        .anyMatch(tasks -> tasks.contains(task.address()));
+    }
+}

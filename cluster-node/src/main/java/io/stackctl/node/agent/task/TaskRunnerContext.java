@@ -1,0 +1,51 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.node.agent.lease.Leases;
+import io.stackctl.node.agent.process.Processes;
+import io.stackctl.node.agent.thread.RetryBackoff;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.Images;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.SecretFiles;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.node.limits.Limits;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
+
+/**
+ * The dependencies shared by all task runners of a node.
+ *
+ * @param starts limits how many containers are created or started concurrently
+ * @param onDisk tests whether a path exists on the host
+ */
+public record TaskRunnerContext(
+        Owner owner,
+        ContainerRuntime runtime,
+        Images images,
+        SecretFiles files,
+        Networks networks,
+        NodePublishedPorts publications,
+        Contents contents,
+        RegistryCredentialCache logins,
+        Reporter reporter,
+        Leases leases,
+        StaleTaskBarrier staleTasks,
+        LocalRoutingTracker traffic,
+        Processes processes,
+        InstantSource clock,
+        Retry retry,
+        Semaphore starts,
+        Predicate<Path> onDisk) {
+    /** The retry policy for engine calls. */
+    public record Retry(int tries, Duration first, Duration longest) {
+        public static final Retry USUAL =
+                new Retry(AgentLimits.ENGINE_TRIES, Limits.ENGINE_RETRY_FIRST, Limits.ENGINE_RETRY_LONGEST);
+
+        RetryBackoff pauses() {
+            return new RetryBackoff(first, longest);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.stackctl.node.agent.thread;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** A flag that one thread waits for and other threads raise. Repeated signals coalesce. */
+public final class WakeSignal {
+    private boolean raised;
+
+    public synchronized void raise() {
+        raised = true;
+        notifyAll();
+    }
+
+    /** Waits for the flag and clears it. Returns false on timeout. */
+    public synchronized boolean await(Duration atMost) throws InterruptedException {
+        long end = System.nanoTime() + atMost.toNanos();
+        while (!raised) {
+            long left = end - System.nanoTime();
+            if (left <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        raised = false;
+        return true;
+    }
+}

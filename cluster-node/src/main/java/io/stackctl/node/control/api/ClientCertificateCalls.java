@@ -1,0 +1,112 @@
+package io.stackctl.node.control.api;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClientId;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Trust;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.request.Certificates;
+import io.stackctl.node.control.request.ClientCertificateRequests;
+import io.stackctl.node.control.request.DerivedId;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.limits.ClientLimits;
+import io.stackctl.wire.TrustCodec;
+import io.stackctl.wire.proto.IssueClientCertificateReply;
+import io.stackctl.wire.proto.IssueClientCertificateRequest;
+import io.stackctl.wire.proto.ListClientCertificatesReply;
+import io.stackctl.wire.proto.RemoveContentsReply;
+import io.stackctl.wire.proto.RemoveContentsRequest;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+
+/** Handles requests to issue, list and revoke client certificates. */
+final class ClientCertificateCalls {
+    /** Valid names are also safe in shell commands and file names. */
+    private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.@+-]{0,63}";
+
+    private final Publisher publisher;
+    private final ControlLoop loop;
+    private final Certificates certificates;
+    private final InstantSource clock;
+
+    ClientCertificateCalls(Publisher publisher, ControlLoop loop, Certificates certificates, InstantSource clock) {
+        this.publisher = publisher;
+        this.loop = loop;
+        this.certificates = certificates;
+        this.clock = clock;
+    }
+
+    IssueClientCertificateReply issue(IssueClientCertificateRequest message)
+            throws StatusException, InterruptedException {
+        while (true) {
+            var made = made(Certificates.trust(publisher.state()), message.getRequestId(), message);
+            try {
+                // The certificate grants no access until this request commits, so a discarded certificate is harmless.
+                Replies.await(loop.ask(new ClientCertificateRequests.Admit(new RequestId(message.getRequestId()), made.client())));
+                return reply(made);
+            } catch (StatusException refused) {
+                if (ClientCertificateRequests.outlives(made.client(), Certificates.trust(publisher.state()))) {
+                    throw refused;
+                }
+                // A root rotation began after the certificate was issued. It would become invalid with the old root
+                // within seconds, so issue a new one.
+            }
+        }
+    }
+
+    /**
+     * Issues a certificate from the CA of {@code trust}. The certificate grants no access until it is added to the
+     * cluster state.
+     *
+     * @param request the ID of the request for the certificate
+     */
+    Certificates.IssuedClientCertificate made(Trust trust, String request, IssueClientCertificateRequest message) throws StatusException {
+        var life = Duration.ofSeconds(message.getLifeSeconds());
+        check(message.getName(), life);
+        var id = new ClientId(DerivedId.of(publisher.state(), request));
+        return certificates.client(
+                trust, id, message.getName(), message.getSigningRequest().toByteArray(), life);
+    }
+
+    static IssueClientCertificateReply reply(Certificates.IssuedClientCertificate made) {
+        return IssueClientCertificateReply.newBuilder()
+                .setCertificates(made.chain())
+                .setRoots(made.roots())
+                .setClusterId(made.cluster().value())
+                .setClient(TrustCodec.toMessage(made.client()))
+                .build();
+    }
+
+    private static void check(String name, Duration life) throws StatusException {
+        if (!name.matches(NAME)) {
+            throw invalid(
+                    "client name \"" + name + "\" is invalid, names are validated against regexp \"^" + NAME + "$\"");
+        }
+        if (life.compareTo(ClientLimits.LIFE_LEAST) < 0 || life.compareTo(ClientLimits.LIFE) > 0) {
+            throw invalid("the lifetime of a client certificate must be between " + ClientLimits.LIFE_LEAST.toMinutes() + " minutes and " + ClientLimits.LIFE.toDays() + " days");
+        }
+    }
+
+    private static StatusException invalid(String sentence) {
+        return Status.INVALID_ARGUMENT.withDescription(sentence).asException();
+    }
+
+    ListClientCertificatesReply list() {
+        var now = clock.instant();
+        var clients = publisher.state().trust().map(Trust::clients).orElse(List.of());
+        return ListClientCertificatesReply.newBuilder()
+                .addAllClients(clients.stream()
+                        .filter(client -> now.isBefore(client.expires()))
+                        .map(TrustCodec::toMessage)
+                        .toList())
+                .build();
+    }
+
+    RemoveContentsReply revoke(RemoveContentsRequest message) throws StatusException, InterruptedException {
+        var request = new ClientCertificateRequests.Revoke(new RequestId(message.getRequestId()), message.getNamesOrIdsList());
+        return ServiceMessages.reply(Replies.await(loop.ask(request)));
+    }
+}

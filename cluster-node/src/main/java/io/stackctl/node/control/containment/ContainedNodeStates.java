@@ -1,0 +1,141 @@
+package io.stackctl.node.control.containment;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Workload;
+import io.stackctl.view.PartialPictures;
+import io.stackctl.view.Pictures;
+import io.stackctl.view.ViewGuard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Computes the desired node states so that a bug affects only the workload that triggers it. Not thread-safe.
+ *
+ * <p>A bug in the views of one service leaves its previous views in place. A bug in a view that services share is
+ * traced to workloads by bisection, and they are left out of that view; every transaction then costs a full
+ * computation.
+ */
+public final class ContainedNodeStates {
+    private final Quarantines quarantines;
+
+    /** Services whose own views are incomplete. Every transaction retries them. */
+    private SortedMap<ServiceId, Bug> failing = new TreeMap<>();
+
+    /** Workloads that are left out of the shared views. */
+    private SortedMap<Workload, Bug> omitted = new TreeMap<>();
+
+    private Optional<Bug> general = Optional.empty();
+
+    public ContainedNodeStates(Quarantines quarantines) {
+        this.quarantines = quarantines;
+    }
+
+    /** Computes the desired node states from scratch. Returns empty after a bug that belongs to no workload. */
+    public Optional<Pictures> of(ClusterState state) {
+        general = Optional.empty();
+        var pictures = Bug.attempt(
+                () -> {
+                    var complete = guarded(guard -> Pictures.of(state, guard));
+                    omitted = new TreeMap<>();
+                    return Optional.of(complete);
+                },
+                bug -> isolate(state, bug));
+        reportFailing(state);
+        return pictures;
+    }
+
+    /** Like {@link #of}, incrementally. */
+    public Optional<Pictures> next(Pictures before, ClusterState after, List<Change> changes) {
+        if (!omitted.isEmpty()) {
+            return of(after);
+        }
+        return Bug.attempt(
+                () -> {
+                    var pictures = guarded(guard -> before.next(after, withRetries(after, changes), guard));
+                    reportFailing(after);
+                    return Optional.of(pictures);
+                },
+                bug -> {
+                    quarantines.record(Activity.PUBLISH, "incremental update", bug);
+                    return of(after);
+                });
+    }
+
+    /** Why the last result was empty. */
+    public Optional<Bug> generalBug() {
+        return general;
+    }
+
+    /**
+     * Reports the failing workloads. Also called on a new leader, because its reports as a follower quarantined
+     * nothing.
+     */
+    public void reportFailing(ClusterState state) {
+        failing.forEach((service, bug) -> Workload.of(state, service)
+                .ifPresent(workload -> quarantines.report(state, workload, Activity.PUBLISH, bug)));
+        omitted.forEach((workload, bug) -> quarantines.report(state, workload, Activity.PUBLISH, bug));
+    }
+
+    private Optional<Pictures> isolate(ClusterState state, Bug bug) {
+        return Bug.attempt(
+                () -> {
+                    Function<SortedSet<Workload>, Optional<Bug>> trial =
+                            skipped -> Bug.in(() -> without(state, skipped));
+                    if (omitted.isEmpty()
+                            || trial.apply(new TreeSet<>(omitted.keySet())).isPresent()) {
+                        omitted = Culprits.among(Workload.all(state), new TreeSet<>(), Activity.PUBLISH, trial::apply);
+                    }
+                    return Optional.of(without(state, new TreeSet<>(omitted.keySet())));
+                },
+                _ -> {
+                    quarantines.record(Activity.PUBLISH, "all nodes", bug);
+                    general = Optional.of(bug);
+                    return Optional.empty();
+                });
+    }
+
+    private Pictures without(ClusterState state, SortedSet<Workload> skipped) {
+        return guarded(guard -> PartialPictures.without(state, skipped, guard));
+    }
+
+    private List<Change> withRetries(ClusterState state, List<Change> changes) {
+        if (failing.isEmpty()) {
+            return changes;
+        }
+        var all = new ArrayList<>(changes);
+        for (var id : failing.keySet()) {
+            state.services().get(id).ifPresent(service -> all.add(new Change.PutService(service)));
+            state.tasks().of(id).forEach((_, task) -> all.add(new Change.PutTask(task)));
+        }
+        return all;
+    }
+
+    private Pictures guarded(Function<ViewGuard, Pictures> work) {
+        var failed = new TreeMap<ServiceId, Bug>();
+        var pictures = work.apply(new ViewGuard() {
+            @Override
+            public <T> T attempt(ServiceId service, BooleanSupplier needed, Supplier<T> part, Supplier<T> fallback) {
+                return Bug.attempt(part, bug -> {
+                    if (needed.getAsBoolean()) {
+                        failed.putIfAbsent(service, bug);
+                    } else {
+                        quarantines.record(Activity.PUBLISH, "an outdated task", bug);
+                    }
+                    return fallback.get();
+                });
+            }
+        });
+        failing = failed;
+        return pictures;
+    }
+}

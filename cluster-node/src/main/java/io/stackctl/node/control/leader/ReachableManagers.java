@@ -1,0 +1,85 @@
+package io.stackctl.node.control.leader;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.PollIntervals;
+import io.stackctl.node.store.Peer;
+import io.stackctl.node.store.Quorum;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Determines which managers currently take part in the quorum, from their recent responses to the Raft leader. Node
+ * status is not enough: a daemon can be stopped for a minute, for an upgrade, before its node is marked down.
+ */
+public final class ReachableManagers {
+    private final Supplier<Optional<Quorum>> quorum;
+
+    /**
+     * Creates the check.
+     *
+     * @param quorum empty until the store is open, and for a store that is not replicated
+     */
+    public ReachableManagers(Supplier<Optional<Quorum>> quorum) {
+        this.quorum = quorum;
+    }
+
+    /**
+     * Returns the reachable managers. Polls briefly until {@code enough} is satisfied, because a single response may be
+     * late. On a follower, returns the nodes that the cluster state marks as ready.
+     */
+    public SortedSet<NodeId> look(ClusterState state, Predicate<SortedSet<NodeId>> enough) throws InterruptedException {
+        long end = System.nanoTime() + DisasterLimits.MANAGER_ANSWER.toNanos();
+        while (true) {
+            var heard = quorum.get().map(Quorum::answering).orElse(List.of());
+            if (heard.isEmpty()) {
+                return ready(state);
+            }
+            var answering = voting(heard, state);
+            if (enough.test(answering) || System.nanoTime() - end >= 0) {
+                return answering;
+            }
+            TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
+        }
+    }
+
+    /**
+     * Excludes managers that respond as an earlier incarnation. A manager that was demoted and promoted again counts
+     * only once it votes with its new log; until then, losing another manager could break the quorum.
+     */
+    static SortedSet<NodeId> voting(List<Peer> answering, ClusterState state) {
+        return new TreeSet<>(answering.stream()
+                .filter(peer -> state.nodes()
+                        .get(peer.node())
+                        .map(node -> node.incarnation() <= peer.incarnation())
+                        .orElse(true))
+                .map(Peer::node)
+                .toList());
+    }
+
+    /** Returns the managers in the cluster state that are not responding. */
+    public List<NodeId> silent(ClusterState state) throws InterruptedException {
+        var managers = state.nodes()
+                .values()
+                .filter(node -> node.role() == Node.Role.MANAGER)
+                .map(Node::id)
+                .toList();
+        var answering = look(state, found -> found.containsAll(managers));
+        return managers.stream().filter(manager -> !answering.contains(manager)).toList();
+    }
+
+    private static SortedSet<NodeId> ready(ClusterState state) {
+        return new TreeSet<>(state.nodes()
+                .values()
+                .filter(node -> node.status().state() == Node.State.READY)
+                .map(Node::id)
+                .toList());
+    }
+}

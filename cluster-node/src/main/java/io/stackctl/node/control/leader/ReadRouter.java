@@ -1,0 +1,124 @@
+package io.stackctl.node.control.leader;
+
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.containment.Quarantines;
+import io.stackctl.wire.StaleRead;
+import io.stackctl.wire.proto.ControlGrpc;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Decides which manager serves a call. Any manager serves a read once it has confirmed that it has every previously
+ * acknowledged write, or immediately if the caller accepts stale data.
+ */
+public final class ReadRouter {
+    /** Served by the leader, because only the leader knows whether the other managers are reachable. */
+    private static final String NODES = ControlGrpc.getListNodesMethod().getFullMethodName();
+
+    private static final SortedSet<String> METHODS = new TreeSet<>(List.of(
+            ControlGrpc.getListStacksMethod().getFullMethodName(),
+            ControlGrpc.getListServicesMethod().getFullMethodName(),
+            ControlGrpc.getListTasksMethod().getFullMethodName(),
+            NODES,
+            ControlGrpc.getDescribeStackMethod().getFullMethodName(),
+            ControlGrpc.getDescribeRevisionMethod().getFullMethodName(),
+            ControlGrpc.getAwaitRevisionMethod().getFullMethodName(),
+            ControlGrpc.getDescribeClusterMethod().getFullMethodName(),
+            ControlGrpc.getListNetworksMethod().getFullMethodName(),
+            ControlGrpc.getListSecretsMethod().getFullMethodName(),
+            ControlGrpc.getListConfigsMethod().getFullMethodName(),
+            ControlGrpc.getListClientCertificatesMethod().getFullMethodName(),
+            ControlGrpc.getBackupMethod().getFullMethodName()));
+
+    private final NodeId self;
+    private final Supplier<ClusterState> state;
+    private final Freshness freshness;
+
+    public ReadRouter(NodeId self, Supplier<ClusterState> state, Freshness freshness) {
+        this.self = self;
+        this.state = state;
+        this.freshness = freshness;
+    }
+
+    /** Where a call is served. */
+    sealed interface ReadRoute {
+        /**
+         * On this manager.
+         *
+         * @param headers the headers to add to the response
+         */
+        record Here(Metadata headers) implements ReadRoute {}
+
+        /** On the leader. */
+        record ByLeader() implements ReadRoute {}
+
+        record Refused(StatusException why) implements ReadRoute {}
+    }
+
+    /** Routes a call, waiting for a quorum if the call needs one. */
+    ReadRoute way(String method, Metadata asked) throws InterruptedException {
+        if (method.equals(ControlGrpc.getDiagnoseMethod().getFullMethodName())) {
+            // Diagnostics describe this particular manager, especially when it is partitioned.
+            return new ReadRoute.Here(new Metadata());
+        }
+        boolean stale = asked.containsKey(StaleRead.ASKED);
+        if (!METHODS.contains(method)) {
+            return stale
+                    ? refused(Status.INVALID_ARGUMENT, "--stale can only be used with read-only commands")
+                    : new ReadRoute.ByLeader();
+        }
+        if (stale) {
+            return state.get().settings().id().isEmpty()
+                    ? refused(
+                            Status.FAILED_PRECONDITION,
+                            "this manager has not reached a quorum since its daemon started, so it has no confirmed state to read")
+                    : new ReadRoute.Here(age());
+        }
+        if (!freshness.asksOthers()) {
+            return new ReadRoute.ByLeader();
+        }
+        if (freshness.await(LeaderLimits.LEADER_WAIT)) {
+            return method.equals(NODES) || needsUnstoredQuarantines(method)
+                    ? new ReadRoute.ByLeader()
+                    : new ReadRoute.Here(new Metadata());
+        }
+        return refused(
+                Status.UNAVAILABLE,
+                "The swarm does not have a leader. It's possible that too few managers are online. Make sure " + "more than half of the managers are online. Use --stale to read this manager's last known " + "state.");
+    }
+
+    /**
+     * Whether this manager may serve a call that was forwarded to it as the leader. It may have lost leadership without
+     * knowing, so a read waits for a quorum. A write needs a quorum anyway.
+     */
+    boolean mayAnswer(String method) throws InterruptedException {
+        return !METHODS.contains(method) || freshness.await(LeaderLimits.LEADER_WAIT);
+    }
+
+    /** Until the log format can store quarantines, only the leader knows them. */
+    private boolean needsUnstoredQuarantines(String method) {
+        return method.equals(ControlGrpc.getListTasksMethod().getFullMethodName())
+                && !Quarantines.areStored(state.get());
+    }
+
+    private static ReadRoute refused(Status status, String sentence) {
+        return new ReadRoute.Refused(status.withDescription(sentence).asException());
+    }
+
+    private Metadata age() {
+        var headers = new Metadata();
+        headers.put(StaleRead.MANAGER, self.value());
+        headers.put(StaleRead.REVISION, state.get().revision().toString());
+        headers.put(
+                StaleRead.AGE_MILLIS,
+                freshness.age().map(Duration::toMillis).map(String::valueOf).orElse(""));
+        return headers;
+    }
+}

@@ -1,0 +1,108 @@
+package io.stackctl.node.control.leader;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Revision;
+import io.stackctl.node.store.Peer;
+import io.stackctl.node.store.Quorum;
+import io.stackctl.node.store.StoreLimits;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the Raft voters in sync with the managers in the cluster state while this manager is the leader. It compares
+ * the two continuously, so a leader change during a step is harmless: the next leader sees the same difference.
+ */
+public final class VoterReconciler implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(VoterReconciler.class);
+
+    /** Waits a limited time for a state after a revision, and returns the latest state. */
+    public interface States {
+        ClusterState after(Revision seen) throws InterruptedException;
+    }
+
+    private final Peer self;
+    private final States states;
+    private final BooleanSupplier leads;
+    private final Supplier<Optional<Quorum>> quorum;
+    private final Set<Peer> failed = new HashSet<>();
+    private final Thread thread;
+
+    public VoterReconciler(Peer self, States states, BooleanSupplier leads, Supplier<Optional<Quorum>> quorum) {
+        this.self = self;
+        this.states = states;
+        this.leads = leads;
+        this.quorum = quorum;
+        this.thread = Thread.ofVirtual().name("voters").unstarted(this::run);
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            var seen = Revision.ZERO;
+            while (true) {
+                var state = states.after(seen);
+                seen = state.revision();
+                while (leads.getAsBoolean() && step(state)) {
+                    state = states.after(Revision.ZERO);
+                }
+            }
+        } catch (InterruptedException _) {
+            // The manager is stopping.
+        }
+    }
+
+    /** Makes one change to the voters. Returns false if there is nothing to do, or nothing can be done now. */
+    private boolean step(ClusterState state) throws InterruptedException {
+        var now = quorum.get();
+        if (now.isEmpty()) {
+            return false;
+        }
+        var plan = VoterPlan.next(state, now.get().voters(), self, failed);
+        if (plan.isEmpty()) {
+            failed.clear();
+            return false;
+        }
+        return switch (plan.get()) {
+            case VoterPlan.Add(var voter) -> added(voter, now.get());
+            case VoterPlan.Remove(var voter) ->
+                done("remove " + voter + " from the managers", now.get().remove(voter, LeaderLimits.VOTER_CHANGE));
+            case VoterPlan.HandOver() -> {
+                LOG.info("this node is no longer a manager; transferring leadership");
+                now.get().handOver(StoreLimits.HAND_OVER);
+                yield false;
+            }
+        };
+    }
+
+    private boolean added(Peer voter, Quorum now) throws InterruptedException {
+        boolean again = failed.contains(voter);
+        boolean done = done("make " + voter + " a manager", now.add(voter, LeaderLimits.VOTER_CHANGE));
+        if (!done) {
+            failed.add(voter);
+        }
+        // After a repeated failure, wait for the next poll. After a first failure, continue with the other voters.
+        return done || !again;
+    }
+
+    private static boolean done(String what, Quorum.Voted voted) {
+        switch (voted) {
+            case Quorum.Voted.Done() -> LOG.info("voter change completed: {}", what);
+            case Quorum.Voted.NotLeader() -> LOG.info("cannot {}: another manager is the leader", what);
+            case Quorum.Voted.Failed(var why) -> LOG.warn("cannot {} yet: {}", what, why);
+        }
+        return voted instanceof Quorum.Voted.Done;
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

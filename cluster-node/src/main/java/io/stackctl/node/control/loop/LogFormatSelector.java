@@ -1,0 +1,39 @@
+package io.stackctl.node.control.loop;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Selects the Raft log format: the highest format that every manager reports it can read. Managers of two versions can
+ * therefore coexist during an upgrade, and a new format is first written after the last old manager is gone. The format
+ * never decreases.
+ */
+public final class LogFormatSelector {
+    private LogFormatSelector() {}
+
+    /** Returns the change that raises the format, if every manager can read a higher format than the current one. */
+    static List<Change> changes(ClusterState state) {
+        int readable = state.nodes()
+                .values()
+                .filter(node -> node.role() == Node.Role.MANAGER)
+                .mapToInt(node -> node.description().formats())
+                .min()
+                .orElse(0);
+        var settings = state.settings();
+        return settings.id().isEmpty() || readable <= settings.format()
+                ? List.of()
+                : List.of(new Change.PutSettings(settings.withFormat(readable)));
+    }
+
+    /** Returns why a node is too old to become a manager, or empty if it is not. */
+    public static Optional<String> tooOld(ClusterState state, Node node) {
+        int written = state.settings().format();
+        int reads = node.description().formats();
+        return reads >= written
+                ? Optional.empty()
+                : Optional.of("node " + node.id() + " supports Raft log formats up to " + reads + ", but this cluster uses format " + written + ": upgrade its daemon first");
+    }
+}

@@ -1,0 +1,75 @@
+package io.stackctl.node.control.loop;
+
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.TaskKey;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Holds the messages of a rejected turn, split into smaller batches in their original order, to be retried before
+ * anything else. Repeated halving isolates the message that the Raft log rejects, and all other messages are processed.
+ */
+final class RetryBatches {
+    private final Deque<List<Message>> parts = new ArrayDeque<>();
+
+    boolean isEmpty() {
+        return parts.isEmpty();
+    }
+
+    List<Message> next() {
+        return parts.removeFirst();
+    }
+
+    /** Queues a message that must wait for the earlier ones. */
+    void addLast(Message message) {
+        parts.addLast(List.of(message));
+    }
+
+    /** Requeues the messages unsplit, to be retried without the other changes of their turn. */
+    void again(List<Message> messages) {
+        parts.addFirst(messages);
+    }
+
+    /**
+     * Splits a rejected batch in half and requeues both halves.
+     *
+     * @return the message, if the batch cannot be split further; otherwise empty
+     */
+    Optional<Message> halve(List<Message> messages) {
+        if (messages.size() > 1) {
+            int half = messages.size() / 2;
+            parts.addFirst(messages.subList(half, messages.size()));
+            parts.addFirst(messages.subList(0, half));
+            return Optional.empty();
+        }
+        if (messages.getFirst() instanceof Message.Reported reported
+                && reported.statuses().size() > 1) {
+            halve(reported);
+            return Optional.empty();
+        }
+        return Optional.of(messages.getFirst());
+    }
+
+    /** Splits a status report. The node is acknowledged when the second half is committed. */
+    private void halve(Message.Reported reported) {
+        var first = new TreeMap<TaskKey, Status>();
+        var second = new TreeMap<TaskKey, Status>();
+        SortedMap<TaskKey, Status> all = reported.statuses();
+        all.forEach((key, status) -> (first.size() < all.size() / 2 ? first : second).put(key, status));
+        parts.addFirst(List.of(new Message.Reported(reported.node(), second, reported.taken())));
+        parts.addFirst(List.of(new Message.Reported(reported.node(), first, () -> {})));
+    }
+
+    /** Removes and returns all remaining messages, at the end of a term. */
+    List<Message> drain() {
+        var left = new ArrayList<Message>();
+        parts.forEach(left::addAll);
+        parts.clear();
+        return left;
+    }
+}

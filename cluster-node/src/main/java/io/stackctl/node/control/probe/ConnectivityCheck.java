@@ -1,0 +1,243 @@
+package io.stackctl.node.control.probe;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Ids;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.wire.proto.NodeWayMessage;
+import io.stackctl.wire.proto.ProbeEnd;
+import io.stackctl.wire.proto.ProbeListen;
+import io.stackctl.wire.proto.ProbeNodesReply;
+import io.stackctl.wire.proto.ProbeReport;
+import io.stackctl.wire.proto.ProbeRequest;
+import io.stackctl.wire.proto.ProbeTargetMessage;
+import io.stackctl.wire.proto.ProbeWays;
+import io.stackctl.wire.proto.ProbedNodeMessage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+
+/* The lock allows one check at a time, because each node has only one probe responder. */
+/**
+ * Coordinates a connectivity check: asks the nodes to test the network paths between them, and combines the results.
+ */
+public final class ConnectivityCheck {
+    /** Sends requests over node sessions. */
+    public interface Sessions {
+        /** Returns false if the node has no session. */
+        boolean send(NodeId node, ProbeRequest request) throws InterruptedException;
+    }
+
+    private final Sessions sessions;
+    private final Ids ids;
+    private final ReentrantLock running = new ReentrantLock();
+    private final ConcurrentMap<String, CompletableFuture<ProbeReport>> awaited = new ConcurrentHashMap<>();
+
+    public ConnectivityCheck(Sessions sessions, Ids ids) {
+        this.sessions = sessions;
+        this.ids = ids;
+    }
+
+    /**
+     * Accepts a node's response.
+     *
+     * @param from the sender, as identified by its certificate
+     */
+    public void take(ProbeReport report, NodeId from) {
+        var waiting = awaited.remove(key(report.getId(), from));
+        if (waiting != null && report.getNodeId().equals(from.value())) {
+            waiting.complete(report);
+        }
+    }
+
+    private static String key(String probe, NodeId node) {
+        return probe + "/" + node;
+    }
+
+    /**
+     * Runs a connectivity check, which takes several seconds.
+     *
+     * @param only test only the paths from and to this node; empty to test among all nodes
+     */
+    public ProbeNodesReply run(ClusterState state, Optional<NodeId> only) throws InterruptedException {
+        running.lockInterruptibly();
+        try {
+            return new Survey(ids.next(), pairs(members(state), only))
+                    .run()
+                    .setPort(state.settings().dataPathPort())
+                    .setWireguardPort(state.settings().wireguardPort())
+                    .build();
+        } finally {
+            running.unlock();
+        }
+    }
+
+    /** Returns the nodes that are ready and support connectivity checks. */
+    private static List<Node> members(ClusterState state) {
+        return state.settings().joinsNodes()
+                ? state.nodes()
+                        .values()
+                        .filter(node -> node.status().state() == Node.State.READY
+                                && node.description().formats()
+                                        >= state.settings().format())
+                        .toList()
+                : List.of();
+    }
+
+    private record Pair(Node from, Node to) {}
+
+    /** Each node tests as many of the following nodes as the limits allow, wrapping around at the end of the list. */
+    private static List<Pair> pairs(List<Node> members, Optional<NodeId> only) {
+        int count = members.size();
+        var pairs = new ArrayList<Pair>();
+        int each = Math.min(
+                Math.min(count - 1, SurveyLimits.TARGETS), Math.max(1, SurveyLimits.WAYS / Math.max(1, count)));
+        for (int index = 0; index < count; index++) {
+            for (int step = 1; step <= each && only.isEmpty(); step++) {
+                pairs.add(new Pair(members.get(index), members.get((index + step) % count)));
+            }
+        }
+        members.stream()
+                .filter(node -> only.equals(Optional.of(node.id())))
+                .forEach(node -> members.stream()
+                        .filter(other -> !other.equals(node))
+                        .limit(SurveyLimits.WITNESSES)
+                        .forEach(other -> pairs.addAll(List.of(new Pair(node, other), new Pair(other, node)))));
+        return pairs;
+    }
+
+    /** A single connectivity check. */
+    private final class Survey {
+        private final String id;
+        private final List<Pair> pairs;
+        private final Map<NodeId, Node> nodes = new TreeMap<>();
+
+        Survey(String id, List<Pair> pairs) {
+            this.id = id;
+            this.pairs = pairs;
+            pairs.forEach(pair -> {
+                nodes.put(pair.from.id(), pair.from);
+                nodes.put(pair.to.id(), pair.to);
+            });
+        }
+
+        ProbeNodesReply.Builder run() throws InterruptedException {
+            var members = ProbeListen.newBuilder();
+            nodes.values().forEach(node -> node.transit().ifPresent(address -> members.addMembers(address.bits())));
+            var doors = ask(
+                    node -> node.transit().isPresent()
+                            ? Optional.of(request(node).setListen(members).build())
+                            : Optional.empty(),
+                    SurveyLimits.DOOR_STEP);
+            var ways = ask(
+                    node -> Optional.of(
+                            request(node).setWays(targets(node, doors)).build()),
+                    SurveyLimits.WAYS_STEP);
+            var ends = ask(
+                    node -> doors.containsKey(node.id())
+                            ? Optional.of(request(node)
+                                    .setEnd(ProbeEnd.getDefaultInstance())
+                                    .build())
+                            : Optional.empty(),
+                    SurveyLimits.DOOR_STEP);
+            var reply = ProbeNodesReply.newBuilder();
+            nodes.values()
+                    .forEach(node -> reply.addNodes(ProbedNodeMessage.newBuilder()
+                            .setNodeId(node.id().value())
+                            .setHostname(node.description().hostname())
+                            .setProblem(problem(node, doors, ways))));
+            ways.values()
+                    .forEach(report -> report.getWaysList()
+                            .forEach(way -> reply.addWays(way.toBuilder().setArrives(arrives(way, ends)))));
+            return reply;
+        }
+
+        private String problem(Node node, Map<NodeId, ProbeReport> doors, Map<NodeId, ProbeReport> ways) {
+            if (!ways.containsKey(node.id())) {
+                return "its daemon did not respond to the connectivity check";
+            }
+            return node.transit().isEmpty()
+                    ? "it has no tunnel to the other nodes"
+                    : Optional.ofNullable(doors.get(node.id()))
+                            .map(ProbeReport::getProblem)
+                            .orElse("its daemon did not respond to the connectivity check");
+        }
+
+        private boolean arrives(NodeWayMessage way, Map<NodeId, ProbeReport> ends) {
+            var from = Optional.ofNullable(nodes.get(new NodeId(way.getFrom()))).flatMap(Node::transit);
+            var there = Optional.ofNullable(ends.get(new NodeId(way.getTo())));
+            return way.getDatagrams()
+                    || (from.isPresent()
+                            && there.map(end -> end.getHeardList()
+                                            .contains(from.get().bits()))
+                                    .orElse(false));
+        }
+
+        private ProbeRequest.Builder request(Node node) {
+            var request = ProbeRequest.newBuilder().setId(id);
+            node.transit().ifPresent(address -> request.setOwn(address.bits()));
+            return request;
+        }
+
+        private ProbeWays targets(Node from, Map<NodeId, ProbeReport> doors) {
+            var targets = ProbeWays.newBuilder();
+            pairs.stream().filter(pair -> pair.from.equals(from)).map(Pair::to).forEach(to -> {
+                var target = ProbeTargetMessage.newBuilder().setNodeId(to.id().value());
+                if (from.role() == Node.Role.MANAGER || to.role() == Node.Role.MANAGER) {
+                    target.setDaemon(to.status().address());
+                }
+                var door = doors.get(to.id());
+                if (door != null && from.transit().isPresent()) {
+                    to.transit()
+                            .ifPresent(address -> target.setAddress(address.bits())
+                                    .setUdpPort(door.getUdpPort())
+                                    .setTcpPort(door.getTcpPort()));
+                }
+                targets.addTargets(target);
+            });
+            return targets.build();
+        }
+
+        /** Queries all nodes in parallel and returns the responses that arrived in time. */
+        private Map<NodeId, ProbeReport> ask(Function<Node, Optional<ProbeRequest>> question, Duration limit)
+                throws InterruptedException {
+            var asked = new TreeMap<NodeId, CompletableFuture<ProbeReport>>();
+            for (var node : nodes.values()) {
+                var request = question.apply(node);
+                if (request.isPresent()) {
+                    var answer = new CompletableFuture<ProbeReport>();
+                    awaited.put(key(id, node.id()), answer);
+                    if (sessions.send(node.id(), request.get())) {
+                        asked.put(node.id(), answer);
+                    }
+                }
+            }
+            var answers = new TreeMap<NodeId, ProbeReport>();
+            long end = System.nanoTime() + limit.toNanos();
+            for (var one : asked.entrySet()) {
+                try {
+                    answers.put(
+                            one.getKey(),
+                            one.getValue().get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS));
+                } catch (TimeoutException silent) {
+                    // The node is omitted here and reported as not responding.
+                } catch (ExecutionException impossible) {
+                    throw new IllegalStateException("a response future never completes exceptionally", impossible);
+                }
+            }
+            nodes.keySet().forEach(node -> awaited.remove(key(id, node)));
+            return answers;
+        }
+    }
+}

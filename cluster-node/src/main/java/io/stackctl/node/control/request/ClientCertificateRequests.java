@@ -1,0 +1,134 @@
+package io.stackctl.node.control.request;
+
+import io.stackctl.cluster.Answered;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClientId;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Trust;
+import io.stackctl.node.control.loop.Refusal;
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.limits.ClientLimits;
+import io.stackctl.node.trust.JoinToken;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Requests that add and revoke client certificates. Expired certificates are removed with the next change. */
+public final class ClientCertificateRequests {
+    private ClientCertificateRequests() {}
+
+    /** Adds an issued certificate to the cluster state, after which it grants access. */
+    public record Admit(RequestId id, Trust.Client client) implements Request<Boolean> {
+        @Override
+        public String reason() {
+            return "client certificate " + client.name() + " (" + client.id() + ")";
+        }
+
+        @Override
+        public Planned<Boolean> plan(ClusterState state, Context context) {
+            var trust = state.trust();
+            if (trust.isEmpty()) {
+                return refused(Refusal.Kind.CONFLICT, "this cluster has no certificates yet");
+            }
+            if (!outlives(client, trust.get())) {
+                return refused(Refusal.Kind.CONFLICT, "the swarm's root certificate is being rotated; request the certificate again");
+            }
+            var tooMany = tooMany(trust.get(), context);
+            return tooMany.isPresent()
+                    ? new Planned.Refused<>(tooMany.get())
+                    : new Planned.Accepted<>(
+                            List.of(new Change.PutTrust(with(trust.get(), client, context))), _ -> true);
+        }
+
+        private static Planned<Boolean> refused(Refusal.Kind kind, String sentence) {
+            return new Planned.Refused<>(Refusal.of(kind, sentence));
+        }
+
+        @Override
+        public Boolean again(Answered answered) {
+            return true;
+        }
+    }
+
+    /** Whether a certificate stays valid after the current root rotation completes. */
+    public static boolean outlives(Trust.Client client, Trust trust) {
+        return client.root().equals(JoinToken.digestInHex(trust.issuingRoot()));
+    }
+
+    /** Returns a refusal if the certificate limit has been reached. */
+    static Optional<Refusal> tooMany(Trust trust, Request.Context context) {
+        return holding(trust, context).size() < ClientLimits.CERTIFICATES
+                ? Optional.empty()
+                : Optional.of(Refusal.of(
+                        Refusal.Kind.CONFLICT,
+                        "the limit of " + ClientLimits.CERTIFICATES + " client certificates has been reached; revoke some with: stackctl swarm client rm"));
+    }
+
+    static Trust with(Trust trust, Trust.Client client, Request.Context context) {
+        return trust.withClients(Stream.concat(holding(trust, context).stream(), Stream.of(client))
+                .toList());
+    }
+
+    /**
+     * Revokes certificates by ID, by name (all certificates with that name) or by unique ID prefix. Each argument that
+     * matches nothing gets its own error.
+     */
+    public record Revoke(RequestId id, List<String> namesOrIds) implements Request<List<ContentRequests.Removal>> {
+        @Override
+        public String reason() {
+            return "revoke client certificate " + String.join(", ", namesOrIds);
+        }
+
+        @Override
+        public Planned<List<ContentRequests.Removal>> plan(ClusterState state, Context context) {
+            var removals = new ArrayList<ContentRequests.Removal>();
+            var trust = state.trust();
+            var there = trust.map(Trust::clients).orElse(List.of());
+            var gone = new TreeSet<ClientId>();
+            for (var nameOrId : namesOrIds) {
+                var named = named(there, nameOrId);
+                named.forEach(client -> gone.add(client.id()));
+                removals.add(new ContentRequests.Removal(
+                        nameOrId,
+                        named.isEmpty() ? Optional.of("no such client certificate: " + nameOrId) : Optional.empty()));
+            }
+            var kept = trust.map(now -> holding(now, context)).orElse(List.of()).stream()
+                    .filter(client -> !gone.contains(client.id()))
+                    .toList();
+            List<Change> changes = trust.isEmpty() || gone.isEmpty()
+                    ? List.of()
+                    : List.of(new Change.PutTrust(trust.get().withClients(kept)));
+            return new Planned.Accepted<>(changes, _ -> List.copyOf(removals));
+        }
+
+        private static List<Trust.Client> named(List<Trust.Client> there, String nameOrId) {
+            var byId = there.stream()
+                    .filter(client -> client.id().value().equals(nameOrId))
+                    .toList();
+            if (!byId.isEmpty()) {
+                return byId;
+            }
+            var byName = there.stream()
+                    .filter(client -> client.name().equals(nameOrId))
+                    .toList();
+            var byBeginning = there.stream()
+                    .filter(client -> client.id().value().startsWith(nameOrId))
+                    .toList();
+            return byName.isEmpty() && byBeginning.size() == 1 ? byBeginning : byName;
+        }
+
+        @Override
+        public List<ContentRequests.Removal> again(Answered answered) {
+            return ContentRequests.removed(namesOrIds);
+        }
+    }
+
+    private static List<Trust.Client> holding(Trust trust, Request.Context context) {
+        return trust.clients().stream()
+                .filter(client -> context.now().isBefore(client.expires()))
+                .toList();
+    }
+}

@@ -1,0 +1,33 @@
+package io.stackctl.node.control.request;
+
+import io.stackctl.cluster.Answered;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.control.loop.Request;
+import java.util.List;
+
+/** Records an access to a task's container, so that it appears in the events of all managers. */
+public record RecordTaskAccess(RequestId id, TaskKey task, String use, String user) implements Request<Revision> {
+    /** The first log format that can store this change. */
+    private static final int FORMAT = 3;
+
+    @Override
+    public String reason() {
+        return use + " in task " + task.task();
+    }
+
+    @Override
+    public Planned<Revision> plan(ClusterState state, Context context) {
+        List<Change> changes =
+                state.settings().format() < FORMAT ? List.of() : List.of(new Change.NoteUse(task, use, user));
+        return new Planned.Accepted<>(changes, revision -> revision);
+    }
+
+    @Override
+    public Revision again(Answered answered) {
+        return answered.revision();
+    }
+}

@@ -1,0 +1,62 @@
+package io.stackctl.node.control.request;
+
+import io.stackctl.cluster.Answered;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.node.control.loop.Request;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Makes one manager the only manager. The others are removed from the cluster, and their tasks are replaced as for any
+ * removed node. Returns the removed managers.
+ *
+ * <p>The removed managers could return with their old data, form a quorum of the old configuration and elect a leader.
+ * They are therefore blocked permanently: they have the CA key and can keep issuing certificates to themselves.
+ */
+public record RecoverAsSoleManager(RequestId id, NodeId survivor) implements Request<List<Node>> {
+    @Override
+    public String reason() {
+        return "recover with " + survivor + " as the only manager";
+    }
+
+    @Override
+    public Planned<List<Node>> plan(ClusterState state, Context context) {
+        var gone = others(state, survivor);
+        return new Planned.Accepted<>(without(state, gone, context.now()), _ -> gone);
+    }
+
+    /** Returns the changes that remove managers without their cooperation. */
+    static List<Change> without(ClusterState state, List<Node> gone, Instant now) {
+        var changes = new ArrayList<Change>();
+        var settings = state.settings();
+        for (var node : gone) {
+            changes.add(new Change.RemoveNode(node.id()));
+            // Block permanently: they can issue their own certificates with the CA key, and an unknown node would be
+            // accepted as new.
+            settings = settings.withRemovedNode(node.id(), Instant.MAX, now);
+        }
+        if (!gone.isEmpty()) {
+            changes.add(new Change.PutSettings(settings));
+        }
+        return changes;
+    }
+
+    /** Returns all managers except the survivor. */
+    static List<Node> others(ClusterState state, NodeId survivor) {
+        return state.nodes()
+                .values()
+                .filter(node -> node.role() == Node.Role.MANAGER && !node.id().equals(survivor))
+                .toList();
+    }
+
+    /** A retry returns no managers, because the state no longer records which were removed. */
+    @Override
+    public List<Node> again(Answered answered) {
+        return List.of();
+    }
+}

@@ -1,0 +1,50 @@
+package io.stackctl.node.control.session;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.request.Certificates;
+import io.stackctl.wire.NodeCodec;
+import io.stackctl.wire.proto.Standing;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Builds the messages of one session that tell a node its role in the cluster and the managers' addresses, whenever
+ * they change.
+ */
+final class MembershipFeed {
+    private final Function<NodeId, Optional<Integer>> votesAs;
+    private Optional<Standing> told = Optional.empty();
+
+    /**
+     * Creates the feed.
+     *
+     * @param votesAs the incarnation in which a node currently votes
+     */
+    MembershipFeed(Function<NodeId, Optional<Integer>> votesAs) {
+        this.votesAs = votesAs;
+    }
+
+    /** Returns empty if nothing has changed since the last message. */
+    Optional<Standing> next(Node node, ClusterState state, Duration heartbeat) {
+        // A demoted manager stays a manager until it is removed from the voters, because the removal may need its vote
+        // for a quorum.
+        var votes = votesAs.apply(node.id());
+        var now = Standing.newBuilder()
+                .setRole(NodeCodec.toMessage(votes.isPresent() ? Node.Role.MANAGER : node.role()))
+                .setIncarnation(votes.orElse(node.incarnation()))
+                .setAddress(node.status().address())
+                .setHeartbeatMillis(heartbeat.toMillis())
+                .setFormats(state.settings().format())
+                .addAllManagers(Certificates.managers(state));
+        state.trust().ifPresent(trust -> now.setRoot(trust.believed()).setIssuer(trust.issuingRoot()));
+        var standing = Optional.of(now.build());
+        if (standing.equals(told)) {
+            return Optional.empty();
+        }
+        told = standing;
+        return standing;
+    }
+}

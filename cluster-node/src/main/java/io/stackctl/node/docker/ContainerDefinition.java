@@ -1,0 +1,98 @@
+package io.stackctl.node.docker;
+
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The definition of a task's container: the spec plus the values that the node adds or expands. {@code environment},
+ * {@code mounts} and {@code hostname} override those of the spec.
+ *
+ * @param task the task ID
+ * @param files host files that are bind-mounted read-only into the container
+ */
+public record ContainerDefinition(
+        String name,
+        String task,
+        ServiceSpec spec,
+        SortedMap<String, String> labels,
+        List<String> environment,
+        Optional<String> hostname,
+        List<MountSpec> mounts,
+        List<FileBind> files,
+        Networking networking) {
+    public ContainerDefinition {
+        labels = Immutable.sorted((Map<String, String>) labels);
+        environment = List.copyOf(environment);
+        mounts = List.copyOf(mounts);
+        files = List.copyOf(files);
+    }
+
+    ContainerDefinition with(Networking other) {
+        return new ContainerDefinition(name, task, spec, labels, environment, hostname, mounts, files, other);
+    }
+
+    /** A host file that is mounted at {@code target} in the container. */
+    public record FileBind(Path source, String target) {}
+
+    /** The container's network configuration. */
+    public sealed interface Networking {
+        /** One or more cluster networks, by their engine names. */
+        record Own(List<Endpoint> endpoints) implements Networking {
+            public Own {
+                endpoints = List.copyOf(endpoints);
+                if (endpoints.isEmpty()) {
+                    throw new IllegalArgumentException("a container on cluster networks needs at least one endpoint");
+                }
+            }
+        }
+
+        /** A predefined engine network: {@code host}, {@code none} or {@code bridge}. */
+        record Predefined(String mode) implements Networking {}
+    }
+
+    /**
+     * The container's attachment to a network.
+     *
+     * @param ipv6 empty on an IPv4-only network
+     * @param nameServer the address of the node's DNS server on this network
+     */
+    public record Endpoint(
+            String network,
+            Ipv4Address address,
+            SortedMap<String, String> options,
+            Optional<Ipv6Address> ipv6,
+            Optional<Ipv4Address> nameServer) {
+        public Endpoint {
+            options = Immutable.sorted((Map<String, String>) options);
+        }
+
+        public Endpoint(
+                String network, Ipv4Address address, SortedMap<String, String> options, Optional<Ipv6Address> ipv6) {
+            this(network, address, options, ipv6, Optional.empty());
+        }
+
+        public Endpoint(String network, Ipv4Address address, SortedMap<String, String> options) {
+            this(network, address, options, Optional.empty());
+        }
+
+        /** Derived from the IP address, so that other nodes know it before the container exists. */
+        public String mac() {
+            int bits = address.bits();
+            return "02:42:%02x:%02x:%02x:%02x".formatted(bits >>> 24, bits >>> 16 & 255, bits >>> 8 & 255, bits & 255);
+        }
+    }
+
+    /** Omits the environment and labels, which may be sensitive. */
+    @Override
+    public String toString() {
+        return "ContainerOrder[" + name + "]";
+    }
+}

@@ -1,0 +1,30 @@
+package io.stackctl.node.docker;
+
+import java.util.Optional;
+
+/** Client operations on one container: exec, attach, file copy and stats. */
+public interface ContainerOperations {
+    /** The type of a file. */
+    enum Kind {
+        FILE,
+        FOLDER
+    }
+
+    /** Starts a command in the running container. */
+    ContainerCommand exec(ContainerCommand.Order order) throws RuntimeFailure;
+
+    /** Attaches to the main process, without its earlier output. {@code input} also attaches stdin. */
+    ContainerCommand attach(boolean input) throws RuntimeFailure;
+
+    /** Returns the type of the file at a path, following symbolic links; empty if it does not exist. */
+    Optional<Kind> look(String path) throws RuntimeFailure;
+
+    /** Streams the file or directory at a path as a tar archive. */
+    ContainerCommand take(String path) throws RuntimeFailure;
+
+    /** Extracts the tar archive written to the result into an existing directory. */
+    ContainerCommand put(String folder) throws RuntimeFailure;
+
+    /** Returns the running container's current resource usage. */
+    ContainerUsage usage() throws RuntimeFailure;
+}

@@ -1,0 +1,30 @@
+package io.stackctl.node.engineapi.http;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/** The response to an API request. */
+public sealed interface ApiResponse {
+    /** A complete response. */
+    record Whole(int status, Map<String, String> headers, String body) implements ApiResponse {}
+
+    /** A response that is streamed while {@code source} runs and the client is connected. */
+    record Flow(int status, Map<String, String> headers, Source source) implements ApiResponse {}
+
+    /** Proxies the request to the engine, either unchanged or with this replacement body. */
+    record OfEngine(Optional<String> body) implements ApiResponse {
+        public static final OfEngine AS_IT_IS = new OfEngine(Optional.empty());
+    }
+
+    /** Produces a streamed body. Its thread is interrupted when the client disconnects. */
+    interface Source {
+        void writeTo(Sink client) throws IOException, InterruptedException;
+    }
+
+    /** Receives the chunks of a body. */
+    interface Sink {
+        /** Writes a chunk, blocking until the client can accept it. */
+        void write(byte[] piece) throws IOException, InterruptedException;
+    }
+}

@@ -1,0 +1,19 @@
+package io.stackctl.node.engineapi.http;
+
+import io.stackctl.node.ingress.BufferBudget;
+import io.stackctl.node.net.EventLoops;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The state shared by all connections of the API server.
+ *
+ * @param streams limits the bytes buffered by hijacked (raw) connections
+ */
+record ApiServerContext(EventLoops loops, EngineAddress engine, Endpoints endpoints, BufferBudget streams) {
+    private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
+
+    void report(String what, Throwable cause) {
+        LOG.warn("{}", what, cause);
+    }
+}

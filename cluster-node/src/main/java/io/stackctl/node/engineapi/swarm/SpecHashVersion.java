@@ -1,0 +1,41 @@
+package io.stackctl.node.engineapi.swarm;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Trust;
+import java.util.Objects;
+import java.util.SortedMap;
+
+/**
+ * Computes a version number for objects whose specs the cluster does not version, by hashing the spec. The number
+ * changes only with the spec, so it detects updates that are based on an outdated spec.
+ */
+final class SpecHashVersion {
+    private static final int POSITIVE = 0x7FFF_FFFF;
+
+    private SpecHashVersion() {}
+
+    static long of(Node node) {
+        return number(Objects.hash(node.role().name(), node.availability().name(), node.labels()));
+    }
+
+    static long ofLabels(SortedMap<String, String> labels) {
+        return number(labels.hashCode());
+    }
+
+    static long of(ClusterState state) {
+        var settings = state.settings();
+        var trust = state.trust();
+        return number(Objects.hash(
+                settings.taskHistory(),
+                settings.nodeDownAfter(),
+                trust.map(Trust::certificateLife),
+                trust.map(known -> known.unlockKey().isPresent()),
+                trust.map(Trust::externals)));
+    }
+
+    /** A zero value would be omitted from the JSON. */
+    private static long number(int hash) {
+        return Math.max(1, hash & POSITIVE);
+    }
+}

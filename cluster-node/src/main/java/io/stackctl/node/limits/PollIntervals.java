@@ -1,0 +1,40 @@
+package io.stackctl.node.limits;
+
+import java.time.Duration;
+
+/** Poll intervals of the daemon, and the delays that batch frequent changes. */
+public final class PollIntervals {
+    private PollIntervals() {}
+
+    /** How often the voters are checked when the state has not changed. */
+    public static final Duration VOTER = Duration.ofSeconds(1);
+
+    /**
+     * How often a manager checks its state with a quorum in the background, so that it knows how stale the state is.
+     */
+    public static final Duration FRESH = Duration.ofSeconds(5);
+
+    /** Timeout of a client's long poll for a newer revision. */
+    public static final Duration NEWS = Duration.ofSeconds(15);
+
+    /** Poll interval while waiting for a leader. */
+    public static final Duration LEADER = Duration.ofMillis(20);
+
+    /** Poll interval while waiting for another manager to become the leader. */
+    public static final Duration RAFT = Duration.ofMillis(10);
+
+    /** Delay with which voters, connections and locks follow state changes. */
+    public static final Duration CALM = Duration.ofMillis(25);
+
+    /** How long a node's session pauses after a revision with no changes for the node. */
+    public static final Duration IDLE = Duration.ofMillis(10);
+
+    /** Maximum head start that the node of a new task gets over the nodes that will route traffic to it. */
+    public static final Duration HEAD_START = Duration.ofMillis(100);
+
+    /** How often to check whether the kernel has gained WireGuard support. */
+    public static final Duration WIREGUARD = Duration.ofMinutes(1);
+
+    /** How often to check that the kernel still has the tunnels to other nodes. */
+    public static final Duration TUNNELS = Duration.ofSeconds(15);
+}

@@ -1,0 +1,175 @@
+package io.stackctl.node.member;
+
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Revision;
+import io.stackctl.node.control.ControlPlane;
+import io.stackctl.node.control.request.UnlockKeys;
+import io.stackctl.node.store.DataKeys;
+import io.stackctl.node.store.RaftStore;
+import io.stackctl.node.store.UnlockKey;
+import io.stackctl.node.trust.CertificateFiles;
+import io.stackctl.node.trust.KeySeal;
+import io.stackctl.node.trust.TrustException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/*
+ * Each step is durable before the next begins: create a locked data key, re-encrypt the certificate's key with it,
+ * replace data encrypted with older keys by snapshots, and delete the older keys. The remaining steps are derived from
+ * the disk, so the daemon can be killed at any point.
+ */
+/** Applies the cluster's autolock setting to a manager's disk, and rotates its data keys. */
+final class AutolockKeeper implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(AutolockKeeper.class);
+    private static final byte[] CONTEXT = "stackctl certificate key".getBytes(StandardCharsets.US_ASCII);
+
+    /** The store operations that key rotation needs. */
+    interface Store {
+        /** Waits until this manager's state is up to date. Returns false if that cannot be confirmed. */
+        boolean awaitFresh() throws InterruptedException;
+
+        /** Takes one of several steps to replace the data encrypted with older keys. */
+        void supersede() throws IOException, InterruptedException;
+    }
+
+    private final DataKeys keys;
+    private final CertificateFiles certificates;
+    private final ControlPlane manager;
+    private final Store store;
+    private final Runnable onLocked;
+    private final Thread thread;
+    private Optional<Bytes> seen = Optional.empty();
+    private Optional<UnlockKey> wanted = Optional.empty();
+    private boolean settled;
+
+    /** {@code onLocked} runs when a key that was stored unencrypted is first locked, so that it can be replaced. */
+    AutolockKeeper(DataKeys keys, CertificateFiles certificates, ControlPlane manager, Store store, Runnable onLocked) {
+        this.keys = keys;
+        this.certificates = certificates;
+        this.manager = manager;
+        this.store = store;
+        this.onLocked = onLocked;
+        this.thread = Thread.ofVirtual().name("lock-keeper").unstarted(this::run);
+    }
+
+    /** Encrypts the certificate's key with the Raft log's keys while autolock is on. */
+    static KeySeal seal(DataKeys keys) {
+        return new KeySeal() {
+            @Override
+            public Optional<byte[]> seal(byte[] key) {
+                return keys.lock().map(_ -> keys.seal(CONTEXT, key));
+            }
+
+            @Override
+            public Optional<byte[]> open(byte[] sealed) {
+                return keys.open(CONTEXT, sealed);
+            }
+
+            @Override
+            public boolean isCurrent(byte[] sealed) {
+                return keys.isCurrent(sealed);
+            }
+        };
+    }
+
+    static Store over(RaftStore store) {
+        return new Store() {
+            @Override
+            public boolean awaitFresh() throws InterruptedException {
+                var quorum = store.quorum();
+                return quorum.isPresent() && quorum.get().awaitFresh(MemberLimits.FRESH_WAIT);
+            }
+
+            @Override
+            public void supersede() throws IOException, InterruptedException {
+                store.supersedeOlderKeys();
+            }
+        };
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            var last = Revision.ZERO;
+            long tried = System.nanoTime() - MemberLimits.KEY_STEP.toNanos();
+            while (true) {
+                var state =
+                        manager.after(last, keys.hasOlder() ? MemberLimits.KEY_STEP : MemberLimits.CONNECTION_CHECK);
+                last = state.revision();
+                // A starting manager replays old entries, whose lock settings must not be applied.
+                if (!settled(state) && store.awaitFresh()) {
+                    follow(manager.state());
+                }
+                if (keys.hasOlder() && System.nanoTime() - tried >= MemberLimits.KEY_STEP.toNanos()) {
+                    tried = System.nanoTime();
+                    supersede();
+                }
+            }
+        } catch (InterruptedException _) {
+            // The manager is stopping.
+        }
+    }
+
+    private synchronized boolean settled(ClusterState state) {
+        return settled && wanted(state).equals(keys.lock());
+    }
+
+    private Optional<UnlockKey> wanted(ClusterState state) {
+        var sealed = state.trust().flatMap(trust -> trust.unlockKey());
+        if (!sealed.equals(seen)) {
+            wanted = UnlockKeys.of(state);
+            seen = sealed;
+        }
+        return wanted;
+    }
+
+    /** Applies the lock setting of this state, which must be up to date. The change is on disk when this returns. */
+    synchronized void follow(ClusterState state) {
+        if (state.trust().isEmpty()) {
+            return;
+        }
+        var next = wanted(state);
+        try {
+            boolean first = keys.lock().isEmpty() && next.isPresent();
+            if (!next.equals(keys.lock())) {
+                settled = false;
+                keys.relock(next);
+                LOG.info("this manager's data is {}", next.isPresent() ? "locked" : "no longer locked");
+            }
+            certificates.reseal();
+            settled = true;
+            if (first) {
+                onLocked.run();
+            }
+        } catch (IOException | TrustException failure) {
+            LOG.warn("cannot apply the autolock setting to this manager's data: {}", failure.getMessage());
+        }
+    }
+
+    private void supersede() throws InterruptedException {
+        try {
+            if (settledNow()) {
+                store.supersede();
+            }
+        } catch (IOException failure) {
+            LOG.warn("cannot delete this manager's old data keys: {}", failure.getMessage());
+        }
+    }
+
+    /** Whether the certificate's key is encrypted with the newest data key. Older keys must be kept until then. */
+    private synchronized boolean settledNow() {
+        return settled;
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

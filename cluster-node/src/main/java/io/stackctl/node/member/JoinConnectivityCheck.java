@@ -1,0 +1,93 @@
+package io.stackctl.node.member;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.agent.link.ManagerChannels;
+import io.stackctl.wire.proto.AgentsGrpc;
+import io.stackctl.wire.proto.NodeWayMessage;
+import io.stackctl.wire.proto.ProbeNodesReply;
+import io.stackctl.wire.proto.ProbeOwnWaysRequest;
+import io.stackctl.wire.proto.ProbedNodeMessage;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Checks overlay network connectivity between a node that has just joined and the other nodes. NAT or a firewall can
+ * block it even though the node reaches the managers.
+ */
+final class JoinConnectivityCheck {
+    private final NodeId self;
+    private final ManagerChannels managers;
+    private final Supplier<Optional<Boolean>> others;
+
+    /** {@code others} supplies whether there are other nodes to reach; empty until the managers have sent that. */
+    JoinConnectivityCheck(NodeId self, ManagerChannels managers, Supplier<Optional<Boolean>> others) {
+        this.self = self;
+        this.managers = managers;
+        this.others = others;
+    }
+
+    /** Returns a warning for the operator; empty if connectivity works or cannot be checked now. */
+    Optional<String> warning() throws InterruptedException {
+        long end = System.nanoTime() + MemberLimits.FIRST_PACKETS.toNanos();
+        long known = System.nanoTime() + MemberLimits.FIRST_PICTURE.toNanos();
+        var warning = Optional.<String>empty();
+        while (System.nanoTime() - end < 0) {
+            var there = others.get();
+            if (there.equals(Optional.of(false)) || (there.isEmpty() && System.nanoTime() - known > 0)) {
+                return Optional.empty();
+            }
+            var found = there.isPresent() ? ask() : Optional.<ProbeNodesReply>empty();
+            if (found.isPresent()) {
+                warning = text(found.get());
+                if (warning.isEmpty() && found.get().getWaysCount() > 0) {
+                    return Optional.empty();
+                }
+            }
+            TimeUnit.NANOSECONDS.sleep(MemberLimits.FIRST_PACKETS_PAUSE.toNanos());
+        }
+        return warning;
+    }
+
+    private Optional<ProbeNodesReply> ask() {
+        try {
+            return Optional.of(AgentsGrpc.newBlockingStub(managers.current())
+                    .withDeadlineAfter(MemberLimits.FIRST_PACKETS_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                    .probeOwnWays(ProbeOwnWaysRequest.newBuilder()
+                            .setNodeId(self.value())
+                            .build()));
+        } catch (StatusRuntimeException failure) {
+            // An older manager does not support the probe. Treat that as success.
+            return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                    ? Optional.of(ProbeNodesReply.newBuilder()
+                            .addWays(NodeWayMessage.getDefaultInstance())
+                            .build())
+                    : Optional.empty();
+        }
+    }
+
+    /** Returns a warning about the network paths that lose container packets. {@code doctor} gives details. */
+    private Optional<String> text(ProbeNodesReply reply) {
+        var lost = new TreeSet<String>();
+        for (var way : reply.getWaysList()) {
+            if (way.getTunnel()
+                    && (!way.getDatagrams()
+                            || way.getPasses() < way.getMtu()
+                            || !way.getStreamProblem().isEmpty())) {
+                lost.add(way.getFrom().equals(self.value()) ? way.getTo() : way.getFrom());
+            }
+        }
+        var names = reply.getNodesList().stream()
+                .filter(node -> lost.contains(node.getNodeId()))
+                .map(ProbedNodeMessage::getHostname)
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of("overlay network traffic does not pass between this node and " + names + ". Open UDP port " + reply.getPort() + " in both directions between all nodes. Behind NAT, join with --data-path-addr and an address " + "that the other nodes can reach. For details, run stackctl doctor on a manager");
+    }
+}

@@ -1,0 +1,44 @@
+package io.stackctl.node.member;
+
+import io.stackctl.cluster.Node;
+import io.stackctl.node.store.DataKeys;
+import io.stackctl.node.store.DurableFiles;
+import io.stackctl.node.store.StoreException;
+import io.stackctl.node.trust.CertificateFiles;
+import io.stackctl.node.trust.NodeCredentials;
+import java.io.IOException;
+
+/** Prepares the Raft directory, which belongs to one incarnation of a manager. */
+final class ManagerLogDirectory {
+    private ManagerLogDirectory() {}
+
+    /**
+     * Deletes the Raft directory unless the node continues as the same manager. A worker has no log. A promoted node
+     * starts with an empty log as a new voter, because it has forgotten its votes. This also applies if it never
+     * learned that it was a worker in between.
+     *
+     * @return the node's identity from now on
+     */
+    static NodeIdentity prepared(NodeConfig config, NodeIdentity identity, DataKeys keys, NodeCredentials own)
+            throws IOException, StoreException {
+        boolean manages = own.certificate().role() == Node.Role.MANAGER;
+        int incarnation = own.certificate().subject().incarnation();
+        if (manages && incarnation <= identity.incarnation()) {
+            return identity;
+        }
+        var data = config.dataDirectory();
+        if (manages) {
+            // The certificate's key may be encrypted with a data key that is deleted with the directory.
+            new CertificateFiles(data.resolve(Membership.CERTIFICATES)).write(own);
+        }
+        DurableFiles.remove(data.resolve(Membership.RAFT));
+        keys.forget();
+        if (!manages) {
+            return identity;
+        }
+        // Write this last, so that an interrupted attempt is repeated on the next start.
+        var next = identity.as(incarnation);
+        next.write(data);
+        return next;
+    }
+}

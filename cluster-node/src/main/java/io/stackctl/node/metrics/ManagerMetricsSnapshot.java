@@ -1,0 +1,42 @@
+package io.stackctl.node.metrics;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Quarantine;
+import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.measure.DurationHistogram;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A snapshot of a manager's metrics.
+ *
+ * @param events event counts, by type and action
+ * @param leading whether this manager is the leader
+ * @param led whether this manager knows of a leader
+ * @param voters the number of voting managers
+ * @param waiting the number of messages queued for the control loop
+ * @param turns the duration of each control loop turn
+ * @param writes the time until a quorum had each transaction on disk
+ * @param bugs how many internal errors this manager has contained
+ */
+public record ManagerMetricsSnapshot(
+        ClusterState state,
+        Map<EventKey, Long> events,
+        boolean leading,
+        boolean led,
+        int voters,
+        int waiting,
+        DurationHistogram.Counted turns,
+        DurationHistogram.Counted writes,
+        List<Quarantine> quarantines,
+        Map<Activity, Long> bugs,
+        boolean safeMode) {
+    public ManagerMetricsSnapshot {
+        events = Map.copyOf(events);
+        quarantines = List.copyOf(quarantines);
+        bugs = Map.copyOf(bugs);
+    }
+
+    /** An event type and action, such as {@code task} and {@code failed}. */
+    public record EventKey(String type, String action) {}
+}

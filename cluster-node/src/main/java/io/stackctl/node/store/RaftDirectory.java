@@ -1,0 +1,218 @@
+package io.stackctl.node.store;
+
+import io.stackctl.cluster.Bytes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/*
+ *   lock        held by the process that uses the directory
+ *   identity    the directory's format and owner, whether the log was ever opened, and the abandoned voters
+ *   key         the keys that encrypt the log and snapshots (see KeyFile); mode 0600
+ *   log/        RocksDB
+ *   meta/       term and vote
+ *   snapshot/
+ */
+/** The directory with one voter's Raft data, locked by one process at a time. */
+final class RaftDirectory implements AutoCloseable {
+    private final Path folder;
+    private final FileChannel lockFile;
+    private final DataKeys keys;
+    private final Identity identity;
+
+    private RaftDirectory(Path folder, FileChannel lockFile, Identity identity, DataKeys keys) {
+        this.folder = folder;
+        this.lockFile = lockFile;
+        this.identity = identity;
+        this.keys = keys;
+    }
+
+    /**
+     * Locks the directory for this voter, creating it if necessary. {@code keys} must belong to the directory and be
+     * unlocked.
+     */
+    static RaftDirectory open(Path folder, Peer self, DataKeys keys) throws StoreException {
+        try {
+            DurableFiles.createPrivateFolder(folder);
+            var lockFile = lock(folder);
+            try {
+                var identity = Identity.of(folder.resolve("identity"), self);
+                keys.ensure(identity.opened());
+                var data = new RaftDirectory(folder, lockFile, identity, keys);
+                if (identity.overtaken()) {
+                    data.beginAnew();
+                }
+                return data;
+            } catch (StoreException | IOException | RuntimeException failed) {
+                lockFile.close();
+                throw failed;
+            }
+        } catch (IOException failed) {
+            throw new StoreException("cannot use the data directory " + folder + ": " + failed, failed);
+        }
+    }
+
+    private static FileChannel lock(Path folder) throws IOException, StoreException {
+        var file = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock lock;
+        try {
+            lock = file.tryLock();
+        } catch (OverlappingFileLockException ours) {
+            lock = null;
+        } catch (IOException failed) {
+            file.close();
+            throw failed;
+        }
+        return held(lock, file, folder);
+    }
+
+    private static FileChannel held(@Nullable FileLock lock, FileChannel file, Path folder)
+            throws IOException, StoreException {
+        if (lock == null) {
+            file.close();
+            throw new StoreException(
+                    "the data directory " + folder + " is in use by another process: stop that process, or choose another directory");
+        }
+        return file;
+    }
+
+    /** A log that has disappeared must not be mistaken for a new log, because it held acknowledged changes. */
+    void checkComplete() throws StoreException {
+        if (!identity.opened()) {
+            return;
+        }
+        for (var needed :
+                new Path[] {logFolder().resolve("CURRENT"), metaFolder().resolve(VoteFile.NAME)}) {
+            if (!Files.exists(needed)) {
+                throw new StoreException("the data directory " + folder + " is incomplete: " + needed + " is missing. Restore the directory, or empty it and rejoin the cluster");
+            }
+        }
+    }
+
+    /** Whether an earlier start opened the log. */
+    boolean wasOpened() {
+        return identity.opened();
+    }
+
+    /** Records that the log was opened, so that it must exist from now on. */
+    void opened() throws StoreException {
+        try {
+            DurableFiles.syncFolder(folder);
+            identity.markOpened();
+        } catch (IOException failed) {
+            throw new StoreException("cannot write to the data directory " + folder + ": " + failed, failed);
+        }
+    }
+
+    /** Records that the log is outdated. The next start discards it and replicates from the other managers. */
+    void overtaken() throws StoreException {
+        try {
+            identity.markOvertaken();
+        } catch (IOException failed) {
+            throw new StoreException("cannot write to the data directory " + folder + ": " + failed, failed);
+        }
+    }
+
+    private void beginAnew() throws IOException {
+        for (var part : List.of(logFolder(), metaFolder(), snapshotFolder())) {
+            DurableFiles.remove(part);
+        }
+        // Done last, so that an interrupted reset is repeated at the next start.
+        identity.markEmpty();
+    }
+
+    /** Whether this voter abandoned the other voter when it recovered the cluster alone. */
+    boolean gaveUp(Peer other) {
+        return identity.gaveUp(other.toString());
+    }
+
+    void giveUp(List<Peer> others) throws StoreException {
+        try {
+            identity.giveUp(others.stream().map(Peer::toString).toList());
+        } catch (IOException failed) {
+            throw new StoreException("cannot write to the data directory " + folder + ": " + failed, failed);
+        }
+    }
+
+    DataKeys keys() {
+        return keys;
+    }
+
+    /** Returns the IDs of the keys that encrypt the local snapshots, including a snapshot that is being downloaded. */
+    List<Bytes> keysOfSnapshots() throws IOException {
+        var found = new ArrayList<Bytes>();
+        for (var file : snapshots()) {
+            try (var input = Files.newInputStream(file)) {
+                var header = input.readNBytes(SnapshotHeader.HEADER);
+                if (header.length == SnapshotHeader.HEADER) {
+                    found.add(Bytes.of(SnapshotHeader.sealedWith(header)));
+                }
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Re-encrypts the snapshot headers with the newest key. In an idle cluster, no new snapshot would replace the last
+     * one.
+     */
+    void resealSnapshots() throws IOException {
+        var seal = new SnapshotHeader(keys, SnapshotFile.NAME);
+        for (var file : snapshots()) {
+            try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                var header = ByteBuffer.allocate(SnapshotHeader.HEADER);
+                if (channel.read(header, 0) == SnapshotHeader.HEADER) {
+                    var renewed = seal.renewed(header.array());
+                    if (renewed.isPresent()) {
+                        // The header is small enough for the disk to write it atomically.
+                        channel.write(ByteBuffer.wrap(renewed.get()), 0);
+                        channel.force(false);
+                    }
+                }
+            }
+        }
+    }
+
+    private List<Path> snapshots() throws IOException {
+        if (!Files.isDirectory(snapshotFolder())) {
+            return List.of();
+        }
+        try (var files = Files.walk(snapshotFolder())) {
+            return files.filter(file -> file.endsWith(SnapshotFile.NAME)).toList();
+        }
+    }
+
+    Path logFolder() {
+        return folder.resolve("log");
+    }
+
+    Path metaFolder() {
+        return folder.resolve("meta");
+    }
+
+    Path snapshotFolder() {
+        return folder.resolve("snapshot");
+    }
+
+    @Override
+    public String toString() {
+        return folder.toString();
+    }
+
+    @Override
+    public void close() {
+        try {
+            lockFile.close();
+        } catch (IOException failed) {
+            throw new IllegalStateException("cannot release " + folder, failed);
+        }
+    }
+}

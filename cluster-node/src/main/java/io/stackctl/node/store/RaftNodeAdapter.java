@@ -1,0 +1,75 @@
+package io.stackctl.node.store;
+
+import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.Node;
+import io.stackctl.cluster.ClusterState;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects the state machine to the Raft node. */
+final class RaftNodeAdapter implements ClusterStateMachine.Raft {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftNodeAdapter.class);
+
+    private final RaftDirectory folder;
+    private final Node node;
+    private final Peer self;
+    private final Consumer<Closure> snapshot;
+    private final IssuerSnapshots certifying;
+
+    /** {@code snapshot} takes a snapshot if the store is open. */
+    RaftNodeAdapter(RaftDirectory folder, Node node, Peer self, Consumer<Closure> snapshot) {
+        this.folder = folder;
+        this.node = node;
+        this.self = self;
+        this.snapshot = snapshot;
+        this.certifying = new IssuerSnapshots(self.node(), snapshot);
+    }
+
+    /** The log is then truncated up to the previous snapshot. */
+    @Override
+    public void takeSnapshot() {
+        snapshot.accept(status -> {
+            if (!status.isOk()) {
+                LOG.info("snapshot was not taken: {}", status.getErrorMsg());
+            }
+        });
+    }
+
+    @Override
+    public void loaded(ClusterState state) {
+        certifying.loaded(state);
+    }
+
+    @Override
+    public void written(ClusterState state) {
+        certifying.written(state);
+    }
+
+    @Override
+    public void applied(ClusterState state) {
+        certifying.applied(state);
+    }
+
+    /** Once this manager is a voter, its data must exist at every later start. */
+    @Override
+    public void voters(List<Peer> voters) throws StoreException {
+        if (voters.contains(self)) {
+            folder.opened();
+        }
+    }
+
+    /**
+     * During shutdown, jraft still requests snapshots that were already due, but no longer reports its applied index.
+     */
+    @Override
+    public OptionalLong lastApplied() {
+        try {
+            return OptionalLong.of(node.getLastAppliedLogIndex());
+        } catch (IllegalStateException closing) {
+            return OptionalLong.empty();
+        }
+    }
+}

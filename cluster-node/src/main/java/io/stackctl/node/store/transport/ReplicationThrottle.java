@@ -1,0 +1,35 @@
+package io.stackctl.node.store.transport;
+
+import com.alipay.sofa.jraft.option.RaftOptions;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits how far a leader can run ahead of its peers' acknowledgments. jraft limits in-flight messages per peer but not
+ * their bytes, and entries can be large, so a slow peer could exhaust the leader's memory and cost it leadership. While
+ * many bytes are in flight, each peer is therefore limited to a few messages.
+ */
+public final class ReplicationThrottle extends RaftOptions {
+    /**
+     * The minimum, because replies can arrive out of order and jraft restarts replication when more than this many are
+     * pending.
+     */
+    private static final int FEW = 2;
+
+    private final AtomicLong underWay = new AtomicLong();
+
+    /** Records that entry bytes were sent. */
+    void sent(int bytes) {
+        underWay.addAndGet(bytes);
+    }
+
+    /** Records that the bytes were acknowledged or have failed. */
+    void settled(int bytes) {
+        underWay.addAndGet(-bytes);
+    }
+
+    /** jraft calls this whenever it could send more. */
+    @Override
+    public int getMaxReplicatorInflightMsgs() {
+        return underWay.get() < RaftLimits.BYTES_IN_FLIGHT ? RaftLimits.IN_FLIGHT : FEW;
+    }
+}

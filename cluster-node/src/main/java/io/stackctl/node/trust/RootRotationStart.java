@@ -1,0 +1,107 @@
+package io.stackctl.node.trust;
+
+import io.stackctl.cluster.Trust;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Starts a root CA rotation, following Docker's rules. The old root cross-signs the new root, so that nodes that trust
+ * only the old root accept new certificates.
+ */
+public final class RootRotationStart {
+    private final Trust trust;
+    private final Optional<NodeCredentials> own;
+    private final Instant now;
+
+    /** {@code own} holds the credentials that this manager presents to an external CA. */
+    public RootRotationStart(Trust trust, Optional<NodeCredentials> own, Instant now) {
+        this.trust = trust;
+        this.own = own;
+        this.now = now;
+    }
+
+    /**
+     * The root to rotate to, as PEM; empty to generate a root.
+     *
+     * @param rootKey empty if the external CAs at {@code urls} sign
+     */
+    public record RotationTarget(String root, String rootKey, List<String> urls) {
+        public RotationTarget {
+            urls = List.copyOf(urls);
+        }
+
+        /** Omits the key. */
+        @Override
+        public String toString() {
+            return "Wish[" + urls + "]";
+        }
+    }
+
+    /**
+     * Returns the trust settings with the rotation started. Requesting the current root cancels any rotation in
+     * progress instead.
+     */
+    public Trust begin(RotationTarget wish) throws TrustException {
+        if (wish.rootKey().isEmpty() && !wish.root().isEmpty()) {
+            return beginOutside(wish);
+        }
+        var next = wish.root().isEmpty() ? Authority.create(now) : Authority.of(wish.root(), wish.rootKey(), now);
+        if (next.root().equals(trust.root()) && trust.rootKey().isPresent()) {
+            return trust.with(Optional.empty());
+        }
+        checkOther(next.certificate());
+        var crossSigned = oldAuthority().isPresent()
+                ? oldAuthority().get().crossSign(next.certificate(), now)
+                : oldOutside().crossSign(next.certificate(), next.request());
+        return with(next.root(), Optional.of(next), crossSigned)
+                .withExternals(more(Authority.externals(wish.urls(), next.root())));
+    }
+
+    private Trust beginOutside(RotationTarget wish) throws TrustException {
+        var certificate = Roots.checked(wish.root(), now);
+        var root = Pem.certificates(List.of(certificate));
+        if (wish.urls().isEmpty()) {
+            throw new TrustException("a root certificate without its private key requires an external CA");
+        }
+        var externals = more(Authority.externals(wish.urls(), root));
+        if (root.equals(trust.root())) {
+            return trust.with(Optional.empty()).withExternals(externals);
+        }
+        checkOther(certificate);
+        var old = oldAuthority()
+                .orElseThrow(() -> new TrustException(
+                        "rotating from one external CA to a different external CA is not supported"));
+        return with(root, Optional.empty(), old.crossSign(certificate, now)).withExternals(externals);
+    }
+
+    private void checkOther(X509Certificate next) throws TrustException {
+        var present = Pem.certificates(trust.root()).getFirst();
+        if (present.getPublicKey().equals(next.getPublicKey())) {
+            throw new TrustException("Cannot update to a cert with an identical key");
+        }
+    }
+
+    /** Keeps the current root's external CAs, which sign again if the rotation is canceled. */
+    private List<Trust.External> more(List<Trust.External> added) {
+        var kept = trust.externals().stream()
+                .filter(external -> external.root().equals(trust.root()) && !added.contains(external));
+        return java.util.stream.Stream.concat(kept, added.stream()).toList();
+    }
+
+    private Trust with(String root, Optional<Authority> next, String crossSigned) {
+        return trust.with(
+                Optional.of(new Trust.Rotation(root, next.map(Authority::keyBytes), crossSigned, now, List.of())));
+    }
+
+    private Optional<Authority> oldAuthority() {
+        return Authority.of(trust.with(Optional.empty()));
+    }
+
+    private ExternalAuthority oldOutside() throws TrustException {
+        return ExternalAuthority.of(trust.with(Optional.empty()), own)
+                .orElseThrow(
+                        () -> new TrustException("cannot cross-sign the new root certificate: the swarm has neither the current root's key nor " + "an external CA for it; see swarm update --external-ca"));
+    }
+}

@@ -1,0 +1,41 @@
+package io.stackctl.node.control.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.store.Peer;
+import io.stackctl.spec.Platform;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class ReachableManagersTest {
+    private static Node manager(String id, int incarnation) {
+        return new Node(
+                new NodeId(id),
+                incarnation,
+                Node.Role.MANAGER,
+                Node.Availability.ACTIVE,
+                new TreeMap<>(),
+                new Node.Description(id, new Platform("linux", "x86_64"), 1, 1, new TreeMap<>(), 1, Optional.empty()),
+                new Node.NodeStatus(Node.State.READY, "", ""),
+                Instant.EPOCH,
+                Instant.EPOCH);
+    }
+
+    @Test
+    void aManagerThatAnswersAsTheVoterThatItWasDoesNotVoteYet() {
+        var state = ClusterState.EMPTY
+                .with(new Change.PutNode(manager("m1", 1)))
+                .with(new Change.PutNode(manager("m2", 2)))
+                .with(new Change.PutNode(manager("m3", 2)));
+        var answering =
+                List.of(new Peer(new NodeId("m1"), 1), new Peer(new NodeId("m2"), 1), new Peer(new NodeId("m3"), 2));
+        assertThat(ReachableManagers.voting(answering, state)).containsExactly(new NodeId("m1"), new NodeId("m3"));
+    }
+}

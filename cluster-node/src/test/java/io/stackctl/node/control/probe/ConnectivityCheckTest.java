@@ -1,0 +1,114 @@
+package io.stackctl.node.control.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterSettings;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.agent.probe.ConnectivityProber;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Platform;
+import io.stackctl.wire.proto.NodeWayMessage;
+import io.stackctl.wire.proto.ProbeNodesReply;
+import io.stackctl.wire.proto.ProbeRequest;
+import io.stackctl.wire.proto.ProbedNodeMessage;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+
+/** The managers' side with the nodes' own code behind it, all on one machine. */
+class ConnectivityCheckTest {
+    private static final Ipv4Address HERE = Ipv4Address.parse("127.0.0.1").orElseThrow();
+
+    private final Map<NodeId, ConnectivityProber> probers = new ConcurrentHashMap<>();
+    private final AtomicReference<ConnectivityCheck> survey = new AtomicReference<>();
+    private ClusterState state = ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(2)));
+
+    private static NodeId id(String name) {
+        return new NodeId(name);
+    }
+
+    private void node(String name, int formats, boolean answers) {
+        var description = new Node.Description(
+                name, new Platform("linux", "x86_64"), 1, 1, Immutable.emptyMap(), formats, Optional.empty());
+        var node = new Node(
+                id(name),
+                1,
+                Node.Role.WORKER,
+                Node.Availability.ACTIVE,
+                Immutable.emptyMap(),
+                description,
+                new Node.NodeStatus(Node.State.READY, "", "127.0.0.1:1"),
+                Instant.EPOCH,
+                Instant.EPOCH);
+        state = state.with(new Change.PutNode(node.with(HERE)));
+        if (answers) {
+            probers.put(id(name), new ConnectivityProber(id(name), 0));
+        }
+    }
+
+    private boolean send(NodeId node, ProbeRequest request) {
+        var prober = Optional.ofNullable(probers.get(node));
+        prober.ifPresent(there -> Thread.startVirtualThread(() -> survey.get().take(there.answer(request), node)));
+        return prober.isPresent();
+    }
+
+    private ProbeNodesReply run(Optional<NodeId> only) throws InterruptedException {
+        survey.set(new ConnectivityCheck(this::send, () -> "probe-of-the-test"));
+        return survey.get().run(state, only);
+    }
+
+    private static List<String> ways(ProbeNodesReply reply) {
+        return reply.getWaysList().stream()
+                .map(way -> way.getFrom() + " " + way.getTo())
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void eachNodeTriesItsWayToEachOther() throws Exception {
+        node("a", 2, true);
+        node("b", 2, true);
+        node("c", 2, true);
+        node("old", 1, true);
+        var reply = run(Optional.empty());
+
+        assertThat(ways(reply)).containsExactly("a b", "a c", "b a", "b c", "c a", "c b");
+        assertThat(reply.getWaysList())
+                .allMatch(way -> way.getTunnel() && way.getDatagrams() && way.getArrives())
+                .extracting(NodeWayMessage::getStreamProblem)
+                .containsOnly("");
+        assertThat(reply.getNodesList())
+                .extracting(ProbedNodeMessage::getProblem)
+                .containsOnly("");
+    }
+
+    @Test
+    void oneThatIsSilentIsNamedAndKeepsNobody() throws Exception {
+        node("a", 2, true);
+        node("b", 2, false);
+        var reply = run(Optional.empty());
+
+        assertThat(ways(reply)).containsExactly("a b");
+        assertThat(reply.getWays(0).getTunnel()).isFalse();
+        assertThat(reply.getNodesList())
+                .extracting(ProbedNodeMessage::getProblem)
+                .containsExactly("", "its daemon does not answer the managers' question");
+    }
+
+    @Test
+    void aSingleNodeIsTriedByAFewOthers() throws Exception {
+        for (var name : List.of("a", "b", "c", "d", "e")) {
+            node(name, 2, true);
+        }
+        assertThat(ways(run(Optional.of(id("e"))))).containsExactly("a e", "b e", "c e", "e a", "e b", "e c");
+        assertThat(ways(run(Optional.of(id("gone"))))).isEmpty();
+    }
+}

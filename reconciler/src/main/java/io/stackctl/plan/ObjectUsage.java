@@ -1,0 +1,68 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackId;
+import io.stackctl.release.Claims;
+import io.stackctl.spec.ContentVersion;
+import io.stackctl.spec.ServiceSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds what keeps a network, secret or config from being removed or recreated. */
+final class ObjectUsage {
+    private final ClusterState state;
+    private final Predicate<Service> counted;
+    private final Predicate<Stack> reserving;
+
+    private ObjectUsage(ClusterState state, Predicate<Service> counted, Predicate<Stack> reserving) {
+        this.state = state;
+        this.counted = counted;
+        this.reserving = reserving;
+    }
+
+    static ObjectUsage of(ClusterState state) {
+        return new ObjectUsage(state, _ -> true, _ -> true);
+    }
+
+    /** Excludes the services that are about to be removed, and the reservations of the given stack's release. */
+    ObjectUsage except(Predicate<Service> leaving, StackId stack) {
+        return new ObjectUsage(state, leaving.negate(), other -> !other.id().equals(stack));
+    }
+
+    /** A service that is being removed does not count: a removed network stays until its last task has ended. */
+    List<String> ofNetwork(String name) {
+        return names(
+                service -> !service.removing(),
+                spec -> spec.networks().stream()
+                        .anyMatch(attachment -> attachment.network().equals(name)));
+    }
+
+    /** {@code version}: empty for any version. */
+    List<String> ofContent(ObjectKind kind, String name, Optional<ContentVersion> version) {
+        return names(
+                _ -> true,
+                spec -> ContentRow.references(spec, kind).stream()
+                        .anyMatch(file -> file.name().equals(name)
+                                && (version.isEmpty() || file.version().equals(version))));
+    }
+
+    private List<String> names(Predicate<Service> relevant, Predicate<ServiceSpec> uses) {
+        var running = state.services()
+                .values()
+                .filter(service -> counted.test(service)
+                        && relevant.test(service)
+                        && Claims.of(state, service).anyMatch(uses))
+                .map(Service::name)
+                .toList();
+        var reserved = Claims.reserved(state)
+                .filter(claim -> reserving.test(claim.stack())
+                        && uses.test(claim.spec())
+                        && !running.contains(claim.spec().name()))
+                .map(claim -> claim.spec().name() + " (revision " + claim.revision() + ")");
+        return Stream.concat(running.stream(), reserved).toList();
+    }
+}

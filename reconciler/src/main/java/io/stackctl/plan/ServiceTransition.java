@@ -1,0 +1,96 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.CanarySize;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.SpecVersion;
+import io.stackctl.release.Scaling;
+import io.stackctl.spec.ServiceSpec;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Computes the state of a service after a spec change.
+ *
+ * @param deploys true for a stack deploy, false for a change to a single service
+ * @param canary the canary size of the deploy
+ * @param born the start position of the resulting rollouts
+ */
+record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySize> canary, Instant now, Birth born) {
+    static ServiceTransition of(PlanDraft draft) {
+        return new ServiceTransition(
+                draft.state(),
+                draft.hasFiles(),
+                draft.options().canary(),
+                draft.context().now(),
+                new Birth(draft.state().revision().next(), 0));
+    }
+
+    Progress rolling(ServiceSpec spec) {
+        return new Progress.Rolling(
+                Progress.Direction.FORWARD, now, born, TaskCounts.wanted(state, spec), Optional.empty());
+    }
+
+    /**
+     * A deploy starts a stopped service, because the compose files define what runs. A change to a single service
+     * leaves it stopped.
+     */
+    boolean starts(Service live) {
+        return live.stopped() && deploys;
+    }
+
+    Service started(Service live, ServiceSpec wanted) {
+        return live.started(rolling(wanted), now).withCanary(Optional.empty());
+    }
+
+    /** A paused rollout resumes. A held canary resumes only if the deploy allows it more slots. */
+    boolean resumes(Service live, ServiceSpec wanted) {
+        boolean allowsMore = live.canary().isPresent()
+                && canary(live, wanted, false)
+                        .map(slots -> slots > live.canary().get())
+                        .orElse(true);
+        boolean held = live.progress() instanceof Progress.Paused paused
+                && paused.asked()
+                && live.canary().isPresent();
+        return allowsMore || (live.progress() instanceof Progress.Paused && !held);
+    }
+
+    Service resumed(Service live, ServiceSpec wanted) {
+        return live.with(rolling(wanted)).withCanary(canary(live, wanted, false));
+    }
+
+    /** A change that replaces no task needs no rollout, unless one is already in progress. */
+    Service moved(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
+        boolean replaces = Replacement.needed(running, wanted);
+        var progress = switch (live.progress()) {
+            case Progress.Settled settled when !replaces -> settled;
+            case Progress.Rolling rolling when !replaces -> rolling.goingOn(TaskCounts.wanted(state, wanted));
+            case Progress.Paused paused when !replaces && paused.asked() && !deploys -> paused;
+            case Progress _ -> rolling(wanted);
+        };
+        // A previous spec that differs only in its replica count would undo the scaling in a rollback.
+        boolean scaledSince = live.previous()
+                .flatMap(version -> state.specs().get(new SpecKey(live.id(), version)))
+                .filter(previous -> Scaling.only(previous, running))
+                .isPresent();
+        var moved = (scaledSince ? live.withPrevious(live.version()) : live)
+                .moved(next, progress, now)
+                .withPorts(ServicePlanner.ports(live, running, wanted))
+                .withCanary(canary(live, wanted, replaces));
+        return starts(live) ? started(moved, wanted) : moved;
+    }
+
+    /**
+     * An in-place change to a single service keeps its canary. A deploy, or a change that replaces tasks, sets its own
+     * canary size.
+     */
+    private Optional<Integer> canary(Service live, ServiceSpec wanted, boolean replaces) {
+        if (wanted.mode().job()) {
+            return Optional.empty(); // A job serves no clients, and other services may wait for all of its tasks.
+        }
+        return deploys || replaces ? canary.map(size -> size.slots(TaskCounts.wanted(state, wanted))) : live.canary();
+    }
+}

@@ -1,0 +1,69 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
+import java.util.OptionalInt;
+
+/**
+ * Limits how many tasks of a service move at once off nodes that still serve, such as drained nodes. The limit is the
+ * update parallelism. Tasks that are not serving, and tasks on lost nodes, do not count.
+ */
+final class MoveLimiter {
+    private final Draft draft;
+    private final Service service;
+    private OptionalInt room = OptionalInt.empty();
+
+    MoveLimiter(Draft draft, Service service) {
+        this.draft = draft;
+        this.service = service;
+    }
+
+    /** Whether the task may move now. A serving task counts against the limit. */
+    boolean begin(Task task) {
+        if (draft.lost(task.node()) || !serves(task)) {
+            return true;
+        }
+        int left = room.orElseGet(this::room);
+        room = OptionalInt.of(left - 1);
+        return left > 0;
+    }
+
+    private int room() {
+        var spec = draft.spec(service);
+        int parallelism = spec.update().parallelism();
+        if (parallelism == 0 || spec.mode().job()) {
+            return Integer.MAX_VALUE;
+        }
+        int left = parallelism;
+        for (var place : draft.roster(service).places()) {
+            left -= place.slot() instanceof Slot.Replica && underWay(place) ? 1 : 0;
+        }
+        return left;
+    }
+
+    private boolean underWay(Place place) {
+        var staying = place.staying();
+        if (staying.isEmpty()) {
+            return false;
+        }
+        var newest = staying.getLast();
+        if (staying.size() > 1) {
+            return !draft.lost(staying.getFirst().node());
+        }
+        // A task that is pending or keeps failing must not block the others.
+        return newest.alive()
+                && newest.node().isPresent()
+                && !draft.lost(newest.node())
+                && newest.attempts().consecutive() == 0
+                && !serves(newest);
+    }
+
+    private boolean serves(Task task) {
+        return task.alive()
+                && task.serving() instanceof Serving.In(var since)
+                && since.compareTo(draft.followedEverywhere(service)) <= 0;
+    }
+}

@@ -1,0 +1,50 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+
+/**
+ * Delays a task's start until the nodes on its networks know where it is, or until a timeout. A container may open or
+ * accept connections as soon as it starts.
+ */
+final class ReachabilityGate {
+    private ReachabilityGate() {}
+
+    /** The revision to record on a task that is scheduled now. */
+    static Revision placedIn(Draft draft, Task task) {
+        return draft.state().settings().joinsNodes() && !task.addresses().isEmpty() ? draft.revision() : Revision.ZERO;
+    }
+
+    /** Whether those nodes have applied the revision that scheduled the task, or the timeout has passed. */
+    static boolean known(Draft draft, Service service, Task task) {
+        if (task.placed().equals(Revision.ZERO) || task.node().isEmpty()) {
+            return true;
+        }
+        var until = task.status().at().plus(Limits.ACKNOWLEDGE_WITHIN);
+        if (!draft.now().isBefore(until) || followed(draft, task)) {
+            return true;
+        }
+        draft.wakeAt(service, until);
+        draft.keepAwake(service);
+        return false;
+    }
+
+    /** A network that exists on only one node affects no other node. */
+    private static boolean followed(Draft draft, Task task) {
+        for (var given : task.addresses()) {
+            var gateways =
+                    draft.state().networks().get(given.network()).orElseThrow().gateways();
+            if (gateways.size() > 1) {
+                for (NodeId node : gateways.keySet()) {
+                    if (!draft.follows(node, task.placed()) && !draft.behind(node)) {
+                        return false;
+                    }
+                }
+            }
+        }
+        return true;
+    }
+}

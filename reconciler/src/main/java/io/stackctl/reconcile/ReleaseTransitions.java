@@ -1,0 +1,161 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Birth;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackRevision;
+import io.stackctl.plan.Planned;
+import io.stackctl.plan.Pruning;
+import io.stackctl.plan.ReleaseUndo;
+import io.stackctl.release.Release;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Performs the automatic transitions of a release, and prunes the leftovers of a settled release. */
+final class ReleaseTransitions {
+    private ReleaseTransitions() {}
+
+    /**
+     * Reads the services as they were before this tick, because the sweep that calls this method is triggered by state
+     * changes.
+     */
+    static void run(Draft draft) {
+        for (var stack : draft.before().stacks()) {
+            // A release that failed in this tick is already decided.
+            if (draft.reconciles(stack.id())
+                    && draft.state().stacks().get(stack.id()).equals(Optional.of(stack))) {
+                Release.of(draft.before(), stack)
+                        .filter(Release::undecided)
+                        .ifPresent(release -> advance(draft, release));
+            }
+        }
+        var leftovers = Pruning.removals(draft.withoutSkippedStacks(), draft.now());
+        if (!leftovers.isEmpty()) {
+            draft.put(leftovers);
+        }
+    }
+
+    /**
+     * Rolls back failed releases. If there is room, this happens in the transaction that detected the failure, so no
+     * request can intervene.
+     */
+    static void undoFailed(Draft draft) {
+        for (var stack : draft.state().stacks()) {
+            Release.of(draft.state(), stack)
+                    .filter(release -> release.revision().result() == StackRevision.Result.FAILED
+                            && release.fallback().isPresent())
+                    .filter(_ -> draft.reconciles(stack.id()))
+                    .ifPresent(release -> undo(draft, release));
+        }
+    }
+
+    /** The changes that fail the release, because too many tasks of the service failed. */
+    static List<Change> failed(Draft draft, Release release, Service service, String why) {
+        return List.of(
+                new Change.PutService(service.with(new Progress.Paused(Progress.Direction.FORWARD, why, draft.now()))),
+                replaced(release, release.revision().with(StackRevision.Result.FAILED)));
+    }
+
+    /**
+     * The start position for rollouts that begin in the last stage, so that no task created in this tick counts toward
+     * them.
+     */
+    static Birth afterThisTick(Draft draft) {
+        return new Birth(draft.revision(), Integer.MAX_VALUE);
+    }
+
+    private static void undo(Draft draft, Release release) {
+        switch (ReleaseUndo.automatic(release, draft.now(), draft.ids(), afterThisTick(draft))) {
+            case Planned.Accepted(var plan) -> draft.put(plan.changes());
+            case Planned.Refused(var reasons) -> {
+                var changes = new ArrayList<Change>();
+                release.services()
+                        .forEach(service -> Release.failure(service)
+                                .ifPresent(paused -> changes.add(new Change.PutService(service.with(new Progress.Paused(
+                                        paused.direction(),
+                                        RolloutOutcome.cannotRollBack(paused.why(), reasons),
+                                        paused.at()))))));
+                changes.add(replaced(release, release.revision().with(StackRevision.Result.PAUSED)));
+                draft.put(changes);
+            }
+        }
+    }
+
+    private static void advance(Draft draft, Release release) {
+        var revision = release.revision();
+        if (revision.waits()) {
+            // A change made in this tick triggers another sweep. Waiting for that sweep gives the same result with and
+            // without the memo.
+            if (release.owned()
+                    .allMatch(service ->
+                            draft.state().services().get(service.id()).equals(Optional.of(service)))) {
+                PreDeployProgress.run(draft, new Release(draft.state(), release.stack(), revision));
+            }
+            return;
+        }
+        var result = result(release);
+        if (result != revision.result()) {
+            var changes = new ArrayList<>(
+                    result == StackRevision.Result.PAUSED && partlyRolledBack(release)
+                            ? failedCanaries(draft, release)
+                            : List.<Change>of());
+            changes.add(replaced(
+                    release, (result == StackRevision.Result.SETTLED ? proved(release) : revision).with(result)));
+            draft.put(changes);
+        }
+    }
+
+    private static StackRevision.Result result(Release release) {
+        var services = release.services().toList();
+        if (services.stream().anyMatch(service -> service.progress() instanceof Progress.Rolling)) {
+            return StackRevision.Result.ROLLING;
+        }
+        if (services.stream().anyMatch(service -> service.progress() instanceof Progress.Paused)) {
+            return StackRevision.Result.PAUSED;
+        }
+        return partlyRolledBack(release) ? StackRevision.Result.FAILED : StackRevision.Result.SETTLED;
+    }
+
+    /**
+     * Without a fallback revision, a failed service rolls back to its previous spec on its own. With one, the whole
+     * stack is rolled back instead.
+     */
+    private static boolean partlyRolledBack(Release release) {
+        return release.fallback().isEmpty() && release.services().anyMatch(service -> !release.drives(service));
+    }
+
+    /** Marks the canaries of the other services in such a release as paused by a failure. */
+    private static List<Change> failedCanaries(Draft draft, Release release) {
+        return release.services()
+                .filter(service -> service.canary().isPresent() && !service.stopped())
+                .flatMap(service -> draft.state().services().get(service.id()).stream())
+                .<Change>map(service -> new Change.PutService(service.with(new Progress.Paused(
+                        Progress.Direction.FORWARD,
+                        "update paused because another service of the release failed",
+                        draft.now()))))
+                .toList();
+    }
+
+    /**
+     * Later releases roll back to a settled revision, so it must not reference a spec whose tasks never came up. That
+     * can happen when a service rolled itself back, and in state stored by b0a0f09, where a manual update created no
+     * revision.
+     */
+    private static StackRevision proved(Release release) {
+        var services = new TreeMap<>(release.revision().services());
+        services.replaceAll((_, key) -> release.service(key.service())
+                .filter(live -> !live.spec().equals(key) && release.changes(live.id()) && !release.drives(live))
+                .map(Service::spec)
+                .orElse(key));
+        return release.revision().withServices(services);
+    }
+
+    private static Change replaced(Release release, StackRevision current) {
+        var revisions = new ArrayList<>(release.stack().revisions());
+        revisions.set(revisions.size() - 1, current);
+        return new Change.PutStack(release.stack().withRevisions(revisions));
+    }
+}

@@ -1,0 +1,53 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Answered;
+import io.stackctl.cluster.Answers;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Revision;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Expires request results by age and by count. They are removed in batches, one change per batch, so that not every
+ * write has to remove one.
+ */
+final class RequestExpiry {
+    private RequestExpiry() {}
+
+    /** When the oldest results expire: immediately if there are too many, and empty if there are none. */
+    static Optional<Instant> due(Answers answers) {
+        if (answers.size() > Limits.REQUESTS + Limits.REQUESTS_AT_ONCE) {
+            return Optional.of(Instant.MIN);
+        }
+        for (var oldest : answers.oldestFirst()) {
+            return Optional.of(
+                    answered(answers, oldest).at().plus(Limits.REQUEST_AGE).plus(Limits.REQUEST_AGE_SLACK));
+        }
+        return Optional.empty();
+    }
+
+    /** The newest revision whose results expire now, along with all earlier results. Empty if none are due. */
+    static Optional<Revision> through(Answers answers, Instant now) {
+        if (due(answers).filter(when -> !now.isBefore(when)).isEmpty()) {
+            return Optional.empty();
+        }
+        var through = Optional.<Revision>empty();
+        int left = answers.size();
+        for (var oldest : answers.oldestFirst()) {
+            var answered = answered(answers, oldest);
+            boolean old = !now.isBefore(answered.at().plus(Limits.REQUEST_AGE));
+            if (!old && left <= Limits.REQUESTS) {
+                break;
+            }
+            through = Optional.of(answered.revision());
+            left -= oldest.size();
+        }
+        return through;
+    }
+
+    private static Answered answered(Answers answers, List<RequestId> together) {
+        return answers.get(together.getFirst()).orElseThrow();
+    }
+}

@@ -1,0 +1,73 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.release.Release;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.Rollout;
+import java.util.Optional;
+
+/** Monitors the tasks that a rollout created. */
+final class RolloutMonitor {
+    private RolloutMonitor() {}
+
+    /** The update or rollback configuration that applies to this rollout. */
+    static Rollout policy(Draft draft, Service service, Progress.Rolling rolling) {
+        return switch (rolling.direction()) {
+            case FORWARD -> asInTheDeploy(draft, service, draft.spec(service).update());
+            case BACK -> draft.spec(service).rollback();
+        };
+    }
+
+    /** For rollouts that a deploy started, {@code deploy --on-failure} overrides the service's spec. */
+    private static Rollout asInTheDeploy(Draft draft, Service service, Rollout update) {
+        return Release.of(draft.state(), service)
+                // Check the cheap conditions first: most deploys set no override, and a stack may have a thousand
+                // services to scan.
+                .filter(release -> (release.revision().onFailure().isPresent()
+                                || release.revision().waits())
+                        && release.drives(service))
+                .map(release -> update.with(release.onFailure(draft.spec(service))))
+                .orElse(update);
+    }
+
+    /**
+     * The release that a failure of this service rolls back. Empty if the rollout is not part of a release, or the
+     * stack never settled.
+     */
+    static Optional<Release> undoable(Draft draft, Service service) {
+        return Release.of(draft.state(), service)
+                .filter(release -> release.fallback().isPresent() && release.drives(service));
+    }
+
+    /** Whether the rollout created this task. */
+    static boolean made(Draft draft, Service service, Progress.Rolling rolling, Task task) {
+        return task.born().compareTo(rolling.born()) >= 0 && !OutdatedTasks.is(draft, service, task);
+    }
+
+    /**
+     * Whether the task ended on its own before it served, or within the monitor period. A successful exit also counts,
+     * unless the restart policy lets tasks complete or runs them periodically.
+     */
+    static boolean endedEarly(Draft draft, Service service, Progress.Rolling rolling, Task task) {
+        if (!made(draft, service, rolling, task) || !againstTheRollout(draft, task)) {
+            return false;
+        }
+        var monitor = policy(draft, service, rolling).monitor();
+        return task.status()
+                .runningSince()
+                .map(since -> !task.status().at().isAfter(since.plus(monitor)))
+                .orElse(true);
+    }
+
+    private static boolean againstTheRollout(Draft draft, Task task) {
+        var spec = draft.spec(task);
+        return task.phase().failure()
+                || (task.phase() == Phase.COMPLETE
+                        && !spec.mode().job()
+                        && spec.restart().condition() == Restart.Condition.ANY
+                        && !spec.restart().periodic());
+    }
+}

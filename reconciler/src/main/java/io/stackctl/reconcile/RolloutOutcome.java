@@ -1,0 +1,173 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.Task;
+import io.stackctl.plan.Refusal;
+import io.stackctl.plan.ServicePlans;
+import io.stackctl.schedule.Constraints;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.Rollout;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Determines how a rollout ends. The status messages match Docker's. */
+final class RolloutOutcome {
+    private static final String ROLLED_BACK = "update rolled back";
+
+    private RolloutOutcome() {}
+
+    /** Returns the changes to the service and its stack after too many of its slots failed. */
+    static List<Change> failed(
+            Draft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots) {
+        var culprit = slots.all().stream()
+                .flatMap(standing -> standing.failure().stream())
+                .map(task -> task.id().value())
+                .findFirst()
+                .orElseThrow();
+        var cause = " due to failure or early termination of task " + culprit;
+        if (rolling.direction() == Progress.Direction.BACK) {
+            return paused(draft, service, rolling, slots, "rollback paused" + cause);
+        }
+        var why = ROLLED_BACK + cause;
+        if (policy.onFailure() == Rollout.OnFailure.ROLLBACK) {
+            var release = RolloutMonitor.undoable(draft, service);
+            if (release.isPresent()) {
+                return ReleaseTransitions.failed(draft, release.get(), service, why);
+            }
+            if (service.previous().isPresent()) {
+                var against = ServicePlans.againstRollback(draft.state(), service, draft.now());
+                return against.isEmpty()
+                        ? List.of(new Change.PutService(
+                                back(draft, service, service.previous().get(), rolling.slots(), why)))
+                        : paused(draft, service, rolling, slots, cannotRollBack(why, against));
+            }
+        }
+        return paused(draft, service, rolling, slots, "update paused" + cause);
+    }
+
+    /** The status message of a failed update whose rollback the planner refuses. */
+    static String cannotRollBack(String why, List<Refusal> reasons) {
+        var refusal = "; cannot roll back: " + reasons.getFirst().sentence();
+        var failure = why.startsWith(ROLLED_BACK) ? "update paused" + why.substring(ROLLED_BACK.length()) : why;
+        return failure.endsWith(refusal) ? failure : failure + refusal;
+    }
+
+    /**
+     * Pauses the rollout. Working tasks are left alone, and new tasks that have not yet taken over from them are
+     * stopped.
+     */
+    private static List<Change> paused(
+            Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots, String why) {
+        var changes = new ArrayList<Change>();
+        changes.add(new Change.PutService(service.with(new Progress.Paused(rolling.direction(), why, draft.now()))));
+        for (var standing : slots.all()) {
+            if (standing.stage() == SlotRolloutState.Stage.IN_WORK && standing.failure().isEmpty()) {
+                Replacement.notYetNeeded(draft, service, standing.place())
+                        .forEach(task -> changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN))));
+            }
+        }
+        return changes;
+    }
+
+    /** Starts a rollback of the service to the given version. */
+    private static Service back(Draft draft, Service service, SpecVersion version, int slots, String why) {
+        var rollback =
+                new Progress.Rolling(Progress.Direction.BACK, draft.now(), draft.nextBirth(), slots, Optional.of(why));
+        return service.back(version, rollback, draft.now());
+    }
+
+    /** Completes a rollout that replaces no tasks. Empty if no rollout is in progress. */
+    static Optional<Change> atOnce(Draft draft, Service service) {
+        return service.progress() instanceof Progress.Rolling rolling
+                ? Optional.of(new Change.PutService(service.with(end(draft, rolling))))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the outcome of a rollout that has no slot in progress, or empty while it still monitors or waits for a
+     * slot.
+     */
+    static Optional<Progress> whenDone(Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots) {
+        boolean watches = slots.count(SlotRolloutState.Stage.WATCHED) > 0;
+        int hopeless = slots.count(SlotRolloutState.Stage.HOPELESS);
+        // A job starts its last slots only when others have completed, so they never appear if those are stuck.
+        boolean more = hopeless == 0 && slots.all().size() < expected(draft, service);
+        if (watches || more || onlyOnNodesBehind(draft, service)) {
+            return Optional.empty();
+        }
+        if (hopeless > 0) {
+            return Optional.of(new Progress.Paused(rolling.direction(), words(hopeless, slots), draft.now()));
+        }
+        int outdated = slots.count(SlotRolloutState.Stage.OUTDATED);
+        if (outdated > 0) {
+            int all = slots.all().size();
+            var why = (all - outdated) + " of " + all + " tasks have the new version, as requested";
+            return Optional.of(new Progress.Paused(rolling.direction(), why, draft.now(), true));
+        }
+        return Optional.of(end(draft, rolling));
+    }
+
+    /**
+     * Whether all eligible nodes of a global service are out of sync. Skipping them would complete a rollout that did
+     * nothing.
+     */
+    private static boolean onlyOnNodesBehind(Draft draft, Service service) {
+        var spec = draft.spec(service);
+        if (service.stopped() || !(spec.mode() instanceof Mode.Global || spec.mode() instanceof Mode.GlobalJob)) {
+            return false;
+        }
+        var nodes = draft.state()
+                .nodes()
+                .values()
+                .filter(node -> node.availability() == Node.Availability.ACTIVE)
+                .filter(Constraints.all(spec.placement().constraints()))
+                .toList();
+        return nodes.stream().anyMatch(Node::behind) && nodes.stream().noneMatch(Node::takesNewTasks);
+    }
+
+    private static Progress end(Draft draft, Progress.Rolling rolling) {
+        return switch (rolling.direction()) {
+            case FORWARD -> Progress.SETTLED;
+            case BACK ->
+                new Progress.RolledBack(
+                        rolling.why().orElse("rolled back" + Progress.RolledBack.ON_REQUEST), draft.now());
+        };
+    }
+
+    /** The number of slots that the spec requires, regardless of the available nodes. */
+    static int expected(Draft draft, Service service) {
+        if (service.stopped() || draft.spec(service).schedule().isPresent()) {
+            return 0;
+        }
+        return switch (draft.spec(service).mode()) {
+            case Mode.Replicated(int replicas) -> replicas;
+            case Mode.ReplicatedJob(int _, int completions) -> completions;
+            case Mode.Global _, Mode.GlobalJob _ -> 0;
+        };
+    }
+
+    private static String words(int hopeless, SlotRolloutStates slots) {
+        var example = slots.all().stream()
+                .filter(standing -> standing.stage() == SlotRolloutState.Stage.HOPELESS)
+                .findFirst()
+                .orElseThrow();
+        var count = hopeless == 1 ? "1 task failed to start" : hopeless + " tasks failed to start";
+        // The newest task may just be waiting to restart, so prefer the failed task's error.
+        return count
+                + example.failure()
+                        .flatMap(RolloutOutcome::reason)
+                        .or(() -> reason(example.place().newest()))
+                        .map(why -> ": " + why)
+                        .orElse("");
+    }
+
+    private static Optional<String> reason(Task task) {
+        return task.status().error().or(task::waiting);
+    }
+}

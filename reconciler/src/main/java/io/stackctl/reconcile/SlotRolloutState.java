@@ -1,0 +1,30 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
+import java.util.Optional;
+
+/**
+ * The rollout state of one slot.
+ *
+ * @param failure the failed task, if the slot counts as failed
+ */
+record SlotRolloutState(Place place, Stage stage, Optional<Task> failure) {
+    enum Stage {
+        /** The slot has yet to be updated. */
+        OUTDATED,
+        /** The slot's new task occupies a place in the update window. */
+        IN_WORK,
+        /**
+         * The slot's new task is serving and is only monitored. Also used for a failed slot, which must not block the
+         * others.
+         */
+        WATCHED,
+        /** The slot needs no further work. */
+        DONE,
+        /** The slot will not serve under this spec: its restarts are exhausted or its progress deadline has passed. */
+        HOPELESS,
+        /** The slot cannot be updated now because its node accepts no tasks. It is updated later. */
+        LEFT_OUT
+    }
+}

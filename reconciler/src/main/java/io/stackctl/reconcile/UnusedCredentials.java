@@ -1,0 +1,43 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.ServiceLogins;
+import io.stackctl.spec.ImageRegistry;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Removes credentials for registries that a service no longer pulls from. The remaining specs determine this: those of
+ * the service, of its tasks, and of its stack's retained revisions.
+ */
+final class UnusedCredentials {
+    private UnusedCredentials() {}
+
+    static void run(Draft draft) {
+        if (draft.state().logins().isEmpty()) {
+            return;
+        }
+        var used = new TreeMap<ServiceId, SortedSet<String>>();
+        // Use the specs from the start of the tick: removing a spec triggers another sweep.
+        draft.before().specs().forEach((key, spec) -> {
+            if (draft.reconciles(key.service())) {
+                used.computeIfAbsent(key.service(), _ -> new TreeSet<>())
+                        .add(ImageRegistry.of(spec.container().image()));
+            }
+        });
+        for (var logins : draft.state().logins()) {
+            if (!draft.reconciles(logins.service())) {
+                continue;
+            }
+            var left = new TreeMap<>(logins.registries());
+            left.keySet().retainAll(used.getOrDefault(logins.service(), new TreeSet<>()));
+            if (left.isEmpty()) {
+                draft.put(new Change.RemoveLogins(logins.service()));
+            } else if (left.size() < logins.registries().size()) {
+                draft.put(new Change.PutLogins(new ServiceLogins(logins.service(), left)));
+            }
+        }
+    }
+}

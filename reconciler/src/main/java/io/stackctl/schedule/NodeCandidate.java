@@ -1,0 +1,75 @@
+package io.stackctl.schedule;
+
+import io.stackctl.cluster.Node;
+
+/**
+ * A node as a candidate for the tasks of one service. Better candidates sort first, following Docker's ranking: nodes
+ * where the service keeps failing come last, and the rest are ordered by the service's task count, then by total load.
+ */
+final class NodeCandidate implements Comparable<NodeCandidate> {
+    /** The number of recent failures at which a node is avoided. */
+    private static final int FAULTY = 5;
+
+    private final NodeLoad load;
+    private final ServiceLoad service;
+    private final int failures;
+    private final boolean secluded;
+    private int serviceTasks;
+
+    /**
+     * {@code secluded} is true if a task on this node could not reach other nodes on one of the service's networks.
+     * Such a node is the last choice, because all later tasks would have to run on it too.
+     */
+    NodeCandidate(NodeLoad load, ServiceLoad service, int failures, boolean secluded) {
+        this.secluded = secluded;
+        this.load = load;
+        this.service = service;
+        this.serviceTasks = service.tasks(load.index());
+        this.failures = failures < FAULTY ? 0 : failures;
+    }
+
+    NodeLoad load() {
+        return load;
+    }
+
+    Node node() {
+        return load.node();
+    }
+
+    int serviceTasks() {
+        return serviceTasks;
+    }
+
+    void take(Demand demand) {
+        load.take(demand, true);
+        service.add(load.index(), 1);
+        serviceTasks++;
+    }
+
+    @Override
+    public int compareTo(NodeCandidate other) {
+        if (secluded != other.secluded) {
+            return secluded ? 1 : -1;
+        }
+        if (failures != other.failures) {
+            return Integer.compare(failures, other.failures);
+        }
+        if (serviceTasks != other.serviceTasks) {
+            return Integer.compare(serviceTasks, other.serviceTasks);
+        }
+        if (load.tasks() != other.load.tasks()) {
+            return Integer.compare(load.tasks(), other.load.tasks());
+        }
+        return Integer.compare(load.index(), other.load.index());
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+        return load.index();
+    }
+}

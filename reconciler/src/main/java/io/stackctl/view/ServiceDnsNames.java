@@ -1,0 +1,97 @@
+package io.stackctl.view;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.NetworkAttachment;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Computes the DNS names that one service contributes to one network. */
+final class ServiceDnsNames {
+    private static final Comparator<Task> BY_SLOT =
+            Comparator.<Task, Slot>comparing(Task::slot).thenComparing(Task::born);
+
+    private ServiceDnsNames() {}
+
+    /**
+     * Maps the service's name and aliases, with and without the {@code tasks.} prefix, to the addresses of its serving
+     * tasks. If none is serving, uses the starting tasks, because programs look up each other and themselves before
+     * they listen. If there are none of those either, the names remain with no address, so that clients get an empty
+     * response instead of an unknown name.
+     */
+    static SortedMap<String, List<Ipv4Address>> of(
+            ServiceSpec spec, NetworkAttachment attachment, NetworkId network, Table<TaskId, Task> tasks) {
+        var serving = serving(tasks);
+        var addresses = (serving.isEmpty() ? starting(tasks) : serving)
+                .stream()
+                        .flatMap(task -> addressOn(task, network).stream())
+                        .sorted()
+                        .toList();
+        var names = new TreeMap<String, List<Ipv4Address>>();
+        for (var name : attachment.names(spec.name())) {
+            names.put(name, addresses);
+            names.put("tasks." + name, addresses);
+        }
+        return names;
+    }
+
+    /** The tasks that the load balancers send traffic to, in slot order. */
+    static List<Task> serving(Table<TaskId, Task> tasks) {
+        return those(tasks, task -> task.serving() instanceof Serving.In && task.alive());
+    }
+
+    /**
+     * The tasks that accept only forwarded traffic: tasks that are finishing their connections, and tasks that wait for
+     * their own node to be ready.
+     */
+    static List<Task> passedOnly(Table<TaskId, Task> tasks) {
+        return those(
+                tasks,
+                task -> task.alive()
+                        && (task.going() || (task.serving() instanceof Serving.Pending pending && pending.entering())));
+    }
+
+    /** The tasks whose process is running and that will serve once they are healthy. */
+    private static List<Task> starting(Table<TaskId, Task> tasks) {
+        return those(tasks, ServiceDnsNames::isStarting);
+    }
+
+    static boolean isStarting(Task task) {
+        return task.serving() instanceof Serving.Pending
+                && task.wanted()
+                && (task.phase() == Phase.STARTING || task.phase() == Phase.RUNNING)
+                && !task.status().halted();
+    }
+
+    private static List<Task> those(Table<TaskId, Task> tasks, Predicate<Task> which) {
+        var those = new ArrayList<Task>();
+        for (var task : tasks) {
+            if (which.test(task)) {
+                those.add(task);
+            }
+        }
+        those.sort(BY_SLOT);
+        return those;
+    }
+
+    static Optional<Ipv4Address> addressOn(Task task, NetworkId network) {
+        for (var given : task.addresses()) {
+            if (given.network().equals(network)) {
+                return Optional.of(given.address());
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,80 @@
+package io.stackctl.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecretMaskingTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"postgres://app:pw@db/app", "redis://:pw@cache", "amqp://a::@mq", "x=1;pass=2", "-----BEGIN KEY"
+            })
+    void valuesWithAPasswordAreHidden(String value) {
+        assertThat(SecretMasking.hides("URL", value)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"https://example.org:8443/@me", "http://app@host:80", "http://a:@host", "a:b@c", "compass=north"
+            })
+    void othersAreShown(String value) {
+        assertThat(SecretMasking.hides("URL", value)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "REDISCLI_AUTH",
+                "NEO4J_AUTH",
+                "DBPASS",
+                "DB_PW",
+                "ROOTPW",
+                "SLACK_WEBHOOK_URL",
+                "APP_KEYS",
+                "RABBITMQ_ERLANG_COOKIE",
+                "traefik.http.middlewares.a.basicauth.users"
+            })
+    void namesOfPasswordsAreRecognized(String name) {
+        assertThat(SecretMasking.hides(name, "hunter2")).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "redis-server --requirepass x",
+                "CMD mysqladmin ping --password x",
+                "mysqladmin ping -pX",
+                "redis-cli -a x ping",
+                "{\"user\":\"app\",\"password\":\"x\"}",
+                "app:x@tcp(db:3306)/app",
+                "https://hooks.example/services/T0/B0/x",
+                "curl -H \"Authorization: Basic x\"",
+                "curl -u app:x localhost",
+                "admin:$apr1$a$b",
+                "https://a.example/?api_key=x"
+            })
+    void embeddedPasswordsAreRecognized(String value) {
+        assertThat(SecretMasking.hides("command", value)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "image, keycloak:26@sha256:0123",
+        "AUTHOR, ann",
+        "KEYCLOAK_URL, http://sso:8080",
+        "networks demo_auth, aliases web",
+        "command, nginx -g daemon off",
+        "LOG_LEVEL, debug"
+    })
+    void ordinaryFieldsAreShown(String name, String value) {
+        assertThat(SecretMasking.hides(name, value)).isFalse();
+    }
+
+    @Test
+    void aLongValueTakesNoLonger() {
+        assertThat(SecretMasking.hides("URL", "://" + "a:".repeat(1_000_000))).isFalse();
+    }
+}

@@ -1,0 +1,53 @@
+package io.stackctl.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Answered;
+import io.stackctl.cluster.Answers;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Revision;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RequestExpiryTest {
+    private static final Instant BEGIN = Instant.ofEpochSecond(1_800_000_000);
+
+    /** One a second. */
+    private static Answers answers(int count) {
+        var answers = Answers.NONE;
+        for (int number = 1; number <= count; number++) {
+            answers = answers.with(
+                    List.of(new RequestId("request-" + number)),
+                    new Answered(new Revision(number), BEGIN.plusSeconds(number)));
+        }
+        return answers;
+    }
+
+    @Test
+    void theyGoInBatchesWhenTheOldestIsTooOld() {
+        var answers = answers(100);
+        var due = RequestExpiry.due(answers).orElseThrow();
+        assertThat(due).isEqualTo(BEGIN.plusSeconds(1).plus(Limits.REQUEST_AGE).plus(Limits.REQUEST_AGE_SLACK));
+        assertThat(RequestExpiry.through(answers, due.minusNanos(1))).isEmpty();
+        assertThat(RequestExpiry.through(answers, due)).contains(new Revision(61));
+    }
+
+    @Test
+    void theyGoWhenThereAreTooManyHoweverYoung() {
+        int most = Limits.REQUESTS + Limits.REQUESTS_AT_ONCE;
+        var answers = answers(most);
+        assertThat(RequestExpiry.through(answers, BEGIN)).isEmpty();
+        answers = answers.with(
+                List.of(new RequestId("one-more")), new Answered(new Revision(most + 1), BEGIN.plusSeconds(most)));
+        var through = RequestExpiry.through(answers, BEGIN).orElseThrow();
+        assertThat(answers.after(through).size()).isEqualTo(Limits.REQUESTS);
+    }
+
+    @Test
+    void thereIsNothingToForgetOfNothing() {
+        assertThat(RequestExpiry.due(Answers.NONE)).isEmpty();
+        assertThat(RequestExpiry.through(Answers.NONE, BEGIN)).isEmpty();
+    }
+}

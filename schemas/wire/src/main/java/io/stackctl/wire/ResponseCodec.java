@@ -1,0 +1,53 @@
+package io.stackctl.wire;
+
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.Task;
+import io.stackctl.plan.PlanStep;
+import io.stackctl.plan.StackPlan;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.wire.proto.NodeMessage;
+import io.stackctl.wire.proto.PlanMessage;
+import io.stackctl.wire.proto.PlanStepMessage;
+import io.stackctl.wire.proto.ServiceMessage;
+import io.stackctl.wire.proto.ServiceSpecMessage;
+import io.stackctl.wire.proto.StackMessage;
+import io.stackctl.wire.proto.TaskMessage;
+
+/**
+ * Decodes a manager's responses to the CLI. The manager has already removed the fields that the CLI does not know
+ * ({@link ReaderFormat}), so the check for unknown fields is skipped: loading the protobuf descriptors that it needs
+ * takes longer than most commands run.
+ */
+public final class ResponseCodec {
+    private ResponseCodec() {}
+
+    public static Stack stack(StackMessage message) throws DecodeException {
+        return Decoding.checkedValues(message, StackCodec::read);
+    }
+
+    public static Service service(ServiceMessage message) throws DecodeException {
+        return Decoding.checkedValues(message, ServiceCodec::read);
+    }
+
+    public static ServiceSpec spec(ServiceSpecMessage message) throws DecodeException {
+        return Decoding.checkedValues(message, SpecCodec::read);
+    }
+
+    public static Task task(TaskMessage message) throws DecodeException {
+        return Decoding.checkedValues(message, TaskCodec::read);
+    }
+
+    public static StackPlan plan(PlanMessage message) throws DecodeException {
+        return Decoding.checkedValues(message, PlanCodec::read);
+    }
+
+    public static PlanStep step(PlanStepMessage message) throws DecodeException {
+        return Decoding.checkedValues(message, PlanCodec::read);
+    }
+
+    public static Node node(NodeMessage message) throws DecodeException {
+        return Decoding.checkedValues(message, NodeCodec::read);
+    }
+}

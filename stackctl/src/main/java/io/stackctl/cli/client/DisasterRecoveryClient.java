@@ -1,0 +1,163 @@
+package io.stackctl.cli.client;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
+import io.stackctl.wire.Nanos;
+import io.stackctl.wire.proto.BackupLabelMessage;
+import io.stackctl.wire.proto.BackupRequest;
+import io.stackctl.wire.proto.ControlGrpc;
+import io.stackctl.wire.proto.DaemonGrpc;
+import io.stackctl.wire.proto.RecoverClusterRequest;
+import io.stackctl.wire.proto.RestoreClusterReply;
+import io.stackctl.wire.proto.RestoreClusterRequest;
+import io.stackctl.wire.proto.RestoreOptionsMessage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** Backs up, restores and recovers a cluster. Calls behave as in {@link ClusterClient}. */
+public final class DisasterRecoveryClient {
+    private final Channel channel;
+
+    DisasterRecoveryClient(Channel channel) {
+        this.channel = channel;
+    }
+
+    /** Describes the contents of a backup. {@code manager} is the hostname of the node that created it. */
+    public record Label(
+            String cluster,
+            long revision,
+            Instant takenAt,
+            String manager,
+            int nodes,
+            int stacks,
+            int services,
+            int secrets,
+            int configs) {}
+
+    /** A request to restore a cluster on this host. Empty strings select the daemon's defaults. */
+    public record Restore(String passphrase, String advertiseAddress, String listenAddress, String node) {
+        /** Omits the secret passphrase. */
+        @Override
+        public String toString() {
+            return "Restore[" + advertiseAddress + "]";
+        }
+    }
+
+    /**
+     * The result of a restore.
+     *
+     * @param dropped the managers that were removed from the cluster
+     * @param unlockKey empty unless autolock is enabled
+     */
+    public record Restored(
+            String node, Label label, List<String> dropped, SwarmClient.Token workerToken, String unlockKey) {
+        /** Omits the secret key. */
+        @Override
+        public String toString() {
+            return "Restored[" + node + ", " + label + "]";
+        }
+    }
+
+    /** The result of a recovery. {@code dropped} lists the managers that were removed from the cluster. */
+    public record Recovered(String node, String cluster, List<String> dropped, SwarmClient.Token workerToken) {}
+
+    /** Starts a backup, which is streamed as the feed is read. */
+    public BackupFeed backup(String passphrase) {
+        return new BackupFeed(ControlGrpc.newBlockingV2Stub(channel)
+                .backup(BackupRequest.newBuilder().setPassphrase(passphrase).build()));
+    }
+
+    /**
+     * Restores a backup on the local daemon.
+     *
+     * @throws IOException if the backup cannot be read
+     */
+    public Restored restore(Restore wish, InputStream backup)
+            throws ClusterException, IOException, InterruptedException {
+        var options = RestoreOptionsMessage.newBuilder()
+                .setPassphrase(wish.passphrase())
+                .setAdvertiseAddress(wish.advertiseAddress())
+                .setListenAddress(wish.listenAddress())
+                .setNode(wish.node())
+                .build();
+        var call = DaemonGrpc.newBlockingV2Stub(channel)
+                .withDeadlineAfter(Limits.RESTORE_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                .restoreCluster();
+        try {
+            boolean open = call.write(
+                    RestoreClusterRequest.newBuilder().setOptions(options).build());
+            for (var piece = piece(backup); open && !piece.isEmpty(); piece = piece(backup)) {
+                open = call.write(
+                        RestoreClusterRequest.newBuilder().setContent(piece).build());
+            }
+            if (open) {
+                call.halfClose();
+            }
+            return restored(answer(call));
+        } catch (StatusException failure) {
+            throw Calls.of(failure);
+        } catch (IOException | InterruptedException broken) {
+            call.cancel("the backup upload was aborted", broken);
+            throw broken;
+        }
+    }
+
+    private static ByteString piece(InputStream backup) throws IOException {
+        return ByteString.copyFrom(backup.readNBytes(Limits.BACKUP_PIECE_BYTES));
+    }
+
+    private static RestoreClusterReply answer(BlockingClientCall<RestoreClusterRequest, RestoreClusterReply> call)
+            throws StatusException, ClusterException, InterruptedException {
+        var reply = call.read();
+        if (reply == null) {
+            throw new ClusterException(
+                    ClusterException.Reason.OTHER, "the daemon ended the restore without a response; check its log for the cause");
+        }
+        return reply;
+    }
+
+    private static Restored restored(RestoreClusterReply reply) {
+        return new Restored(
+                reply.getNodeId(),
+                label(reply.getLabel()),
+                List.copyOf(reply.getDroppedList()),
+                new SwarmClient.Token(reply.getWorkerToken(), reply.getAddress()),
+                reply.getUnlockKey());
+    }
+
+    static Label label(BackupLabelMessage label) {
+        return new Label(
+                label.getClusterId(),
+                label.getRevision(),
+                Nanos.instant(label.getTakenAt()),
+                label.getManagerName(),
+                label.getNodes(),
+                label.getStacks(),
+                label.getServices(),
+                label.getSecrets(),
+                label.getConfigs());
+    }
+
+    /** Makes the connected manager the only manager of its cluster. */
+    public Recovered recover() throws ClusterException {
+        var request = RecoverClusterRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .build();
+        return Calls.once(() -> {
+            var reply = DaemonGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(Limits.RECOVER_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                    .recoverCluster(request);
+            return new Recovered(
+                    reply.getNodeId(),
+                    reply.getClusterId(),
+                    List.copyOf(reply.getDroppedList()),
+                    new SwarmClient.Token(reply.getWorkerToken(), reply.getAddress()));
+        });
+    }
+}

@@ -1,0 +1,184 @@
+package io.stackctl.cli.doctor;
+
+import io.stackctl.cli.client.NetworkPaths;
+import io.stackctl.cli.client.NetworkPaths.NetworkPath;
+import io.stackctl.cluster.Node;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Checks connectivity between nodes. Each problem is reported once, for the node that most of the failing paths have in
+ * common, not once per path.
+ */
+public final class ConnectivityChecks {
+    private static final String CHECK = "packets between containers";
+
+    /** The encapsulation overhead of a packet between nodes, in bytes. */
+    private static final int TUNNEL = 50;
+
+    private final Map<String, Node> nodes;
+    private final int port;
+    private final NetworkPaths found;
+
+    public ConnectivityChecks(List<Node> nodes, NetworkPaths found) {
+        this.nodes = nodes.stream()
+                .collect(Collectors.toMap(node -> node.id().value(), node -> node, (one, _) -> one, TreeMap::new));
+        this.port = found.port();
+        this.found = found;
+    }
+
+    /** A group of failing network paths and the node that they have in common. */
+    private record PathFailures(String machine, List<NetworkPath> ways) {
+        TreeSet<String> others() {
+            return ways.stream().map(this::other).collect(Collectors.toCollection(TreeSet::new));
+        }
+
+        private String other(NetworkPath way) {
+            return way.from().equals(machine) ? way.to() : way.from();
+        }
+
+        boolean all(Predicate<NetworkPath> test) {
+            return ways.stream().allMatch(test);
+        }
+    }
+
+    public List<Finding> run() {
+        if (found.members().size() < 2) {
+            return List.of();
+        }
+        var findings = new ArrayList<Finding>();
+        daemons(findings);
+        found.members().stream()
+                .filter(member -> !member.problem().isEmpty())
+                .forEach(member -> findings.add(Finding.warn(
+                        CHECK,
+                        name(member.node()) + " was not tested: " + member.problem(),
+                        "check its daemon's log; the host needs iproute2, nftables and kernel support for VXLAN")));
+        troubles(way -> way.tunnel() && !way.answered()).forEach(trouble -> findings.add(lost(trouble)));
+        troubles(way -> way.answered() && way.passes() < way.mtu()).forEach(trouble -> findings.add(small(trouble)));
+        troubles(way -> way.answered()
+                        && way.passes() == way.mtu()
+                        && !way.streamProblem().isEmpty())
+                .forEach(trouble -> findings.add(hangs(trouble)));
+        troubles(NetworkPath::silent).forEach(trouble -> findings.add(silent(trouble)));
+        if (findings.isEmpty()) {
+            findings.add(
+                    Finding.ok(CHECK, "packets, including large ones, pass on all " + found.ways().size() + " network paths"));
+        }
+        return findings;
+    }
+
+    private void daemons(List<Finding> findings) {
+        var closed = found.ways().stream()
+                .filter(way -> !way.daemonProblem().isEmpty())
+                .collect(Collectors.groupingBy(NetworkPath::to, TreeMap::new, Collectors.toList()));
+        closed.forEach((to, ways) -> findings.add(Finding.fail(
+                "daemon of " + name(to),
+                ways.getFirst().daemonProblem() + ", as seen from "
+                        + names(ways.stream().map(NetworkPath::from).collect(Collectors.toCollection(TreeSet::new))),
+                "open that TCP port on " + name(to) + " to the other nodes")));
+    }
+
+    /**
+     * Groups the failing paths greedily: the node with the most failing paths first, then the same for the remaining
+     * paths.
+     */
+    private List<PathFailures> troubles(Predicate<NetworkPath> bad) {
+        var left = new ArrayList<>(found.ways().stream().filter(bad).toList());
+        var troubles = new ArrayList<PathFailures>();
+        while (!left.isEmpty()) {
+            var count = new TreeMap<String, Integer>();
+            left.forEach(way -> {
+                count.merge(way.from(), 1, Integer::sum);
+                count.merge(way.to(), 1, Integer::sum);
+            });
+            var most = count.entrySet().stream()
+                    .max(Map.Entry.comparingByValue())
+                    .orElseThrow()
+                    .getKey();
+            var its = left.stream()
+                    .filter(way -> way.from().equals(most) || way.to().equals(most))
+                    .toList();
+            left.removeAll(its);
+            troubles.add(new PathFailures(most, its));
+        }
+        return troubles;
+    }
+
+    /** If a packet arrived but its response did not, the return path is at fault. */
+    private Finding lost(PathFailures trouble) {
+        var machine = name(trouble.machine());
+        var others = names(trouble.others());
+        boolean in = trouble.all(way -> way.arrives() == way.from().equals(trouble.machine()));
+        boolean out = trouble.all(way -> way.arrives() == way.to().equals(trouble.machine()));
+        var text = in
+                ? "packets from " + others + " to UDP port " + port + " of " + machine + " do not arrive"
+                : out
+                        ? "packets from " + machine + " to UDP port " + port + " of " + others + " do not arrive"
+                        : "UDP port " + port + " is closed between " + machine + " and " + others;
+        return Finding.fail(
+                CHECK,
+                text,
+                in
+                        ? "open the port on " + machine + " to " + addresses(trouble.others()) + ", in both the host's and the provider's firewall"
+                        : "open the port on " + others + " to " + addresses(new TreeSet<>(List.of(trouble.machine()))) + ", and on " + machine + " to those nodes, in both the hosts' and the provider's firewalls; behind NAT, specify an " + "address that the other nodes can reach: swarm join --data-path-addr");
+    }
+
+    private Finding small(PathFailures trouble) {
+        int passes = trouble.ways().stream()
+                .min(Comparator.comparingInt(NetworkPath::passes))
+                .map(NetworkPath::passes)
+                .orElseThrow();
+        return Finding.fail(
+                CHECK,
+                "packets larger than " + passes + " bytes are lost between " + name(trouble.machine()) + " and " + names(trouble.others()) + ", so connections hang",
+                "the path MTU is only " + (passes + TUNNEL) + " bytes: set the MTU of the network interface of " + name(trouble.machine()) + " to that value and recreate the networks, or give them driver_opts com.docker.network.driver.mtu: \"" + passes + "\" in the compose file");
+    }
+
+    private Finding hangs(PathFailures trouble) {
+        return Finding.fail(
+                CHECK,
+                "UDP works between " + name(trouble.machine()) + " and " + names(trouble.others()) + ", but TCP does not (" + trouble.ways().getFirst().streamProblem() + ")",
+                "network interfaces of virtual machines can write bad checksums into VXLAN packets; try this on " + name(trouble.machine()) + ": ethtool -K DEVICE tx-checksum-ip-generic off; or change the port for all nodes: swarm " + "update --data-path-port");
+    }
+
+    private Finding silent(PathFailures trouble) {
+        var machine = name(trouble.machine());
+        var others = names(trouble.others());
+        return Finding.fail(
+                "encrypted networks",
+                "no traffic passes between " + machine + " and " + others + ": UDP port " + found.wireguardPort() + " is closed between them, or another program is using it",
+                "open the port on " + machine + " to " + addresses(trouble.others()) + ", and on those nodes to " + machine + ", in both the hosts' and the provider's firewalls; \"ss -ulpn\" shows which program is using " + "the port on a host; to change the port for all nodes: swarm update --wireguard-port");
+    }
+
+    private String addresses(Set<String> ids) {
+        return ids.stream()
+                .map(id -> Optional.ofNullable(nodes.get(id))
+                        .map(node -> node.description()
+                                .dataPath()
+                                .map(path -> path.address())
+                                .filter(address -> !address.isEmpty())
+                                .orElse(node.status().address().replaceAll(":[0-9]+$", "")))
+                        .orElse(id))
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    private String names(Set<String> ids) {
+        return ids.stream().map(this::name).sorted().collect(Collectors.joining(", "));
+    }
+
+    private String name(String id) {
+        return Optional.ofNullable(nodes.get(id))
+                .map(node -> node.description().hostname())
+                .orElse(id);
+    }
+}

@@ -1,0 +1,34 @@
+package io.stackctl.cli.listing;
+
+import io.stackctl.cluster.Lag;
+import io.stackctl.cluster.Node;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Warns about out-of-sync nodes. The warnings are separate from the table because scripts depend on its columns and
+ * values.
+ */
+public final class OutOfSyncNodes {
+    private OutOfSyncNodes() {}
+
+    /** Returns the node's sync problem and its cause, on one line. */
+    public static String explain(Node node) {
+        return Cells.oneLine(Lag.explain(node));
+    }
+
+    /** Returns the node's status message for display. A stored {@link Lag} message is replaced by its explanation. */
+    public static String statusMessage(Node node) {
+        return Lag.of(node) == Lag.NONE ? node.status().message() : explain(node);
+    }
+
+    public static List<String> warnings(List<Node> nodes) {
+        var warnings = new ArrayList<String>();
+        for (var node : nodes) {
+            if (Lag.of(node) != Lag.NONE) {
+                warnings.add("WARNING: node " + Cells.oneLine(node.description().hostname()) + " is " + explain(node));
+            }
+        }
+        return warnings;
+    }
+}

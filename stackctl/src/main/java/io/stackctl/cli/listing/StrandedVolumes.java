@@ -1,0 +1,39 @@
+package io.stackctl.cli.listing;
+
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Warns about a task that runs on a different node than its predecessor, whose local volumes stayed on the old node.
+ */
+final class StrandedVolumes {
+    private StrandedVolumes() {}
+
+    /** {@code all} holds the tasks of the service; {@code hostname} maps node IDs to hostnames. */
+    static Optional<String> by(Task task, ServiceSpec spec, List<Task> all, Function<NodeId, String> hostname) {
+        var volumes = spec.container().mounts().stream()
+                .filter(mount -> mount instanceof MountSpec.Volume volume && volume.onNodeDisk())
+                .map(mount -> ((MountSpec.Volume) mount).name().orElseThrow())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (volumes.isEmpty() || task.node().isEmpty() || !(task.slot() instanceof Slot.Replica)) {
+            return Optional.empty();
+        }
+        return all.stream()
+                .filter(other -> other.slot().equals(task.slot())
+                        && other.born().compareTo(task.born()) < 0
+                        && other.status().runningSince().isPresent())
+                .max(Comparator.comparing(Task::born))
+                .flatMap(Task::node)
+                .filter(before -> !task.node().get().equals(before))
+                .map(before -> "previously ran on " + hostname.apply(before) + "; its data in volume " + volumes + " is still on that node");
+    }
+}

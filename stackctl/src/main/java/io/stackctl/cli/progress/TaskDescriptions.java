@@ -1,0 +1,124 @@
+package io.stackctl.cli.progress;
+
+import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.output.Durations;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Task;
+import io.stackctl.spec.Healthcheck;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Describes tasks in progress output. */
+public final class TaskDescriptions {
+    private static final Pattern NON_ZERO = Pattern.compile("^task: non-zero exit \\((\\d+)\\)");
+    private static final int NAMED = 5;
+    private static final String UNHEALTHY = "dockerexec: unhealthy container";
+
+    private TaskDescriptions() {}
+
+    static String hostname(NodeId id, List<Node> nodes) {
+        return nodes.stream()
+                .filter(node -> node.id().equals(id))
+                .map(node -> node.description().hostname())
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse(id.value());
+    }
+
+    /** Returns "healthy" for a service with a health check, otherwise "running". */
+    static String well(ServiceState service) {
+        boolean checked = service.spec()
+                .container()
+                .healthcheck()
+                .filter(check -> !check.disabled() && !check.test().isEmpty())
+                .map(Healthcheck::test)
+                .isPresent();
+        return checked ? "healthy" : "running";
+    }
+
+    /** Returns the task's state in a few words. */
+    public static String state(Task task, ServiceState service) {
+        if (task.alive() && task.phase() == Phase.RUNNING) {
+            return task.serving() instanceof Serving.In ? well(service) : "running, not serving yet";
+        }
+        return task.phase() == Phase.NEW ? "pending" : task.phase().name().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Returns the problems of a running task, for example that nothing listens on its port or that its node does not
+     * enforce limits.
+     */
+    public static Optional<String> complaint(Task task) {
+        if (!task.alive() || task.phase() != Phase.RUNNING) {
+            return Optional.empty();
+        }
+        var wrong = Stream.concat(task.status().error().stream(), task.status().warnings().stream())
+                .map(TaskDescriptions::oneLine)
+                .toList();
+        return wrong.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", wrong));
+    }
+
+    /** Returns why a task failed, on one line: {@code exit 1 after 2.3s}, {@code exit 137: unhealthy after 40s}. */
+    public static String failure(Task task) {
+        var status = task.status();
+        String why = status.error()
+                .map(error -> oneLine(withoutProbe(error)))
+                .filter(error -> !error.isEmpty())
+                .or(() -> status.exitCode().map(code -> "exit " + code))
+                .orElseGet(() -> oneLine(status.message()));
+        return NON_ZERO.matcher(why).replaceFirst("exit $1")
+                + status.runningSince()
+                        .map(since -> " after " + Durations.brief(Duration.between(since, status.at())))
+                        .orElse("");
+    }
+
+    private static String withoutProbe(String error) {
+        int at = error.indexOf(UNHEALTHY);
+        return at < 0 ? error : error.substring(0, at) + "unhealthy";
+    }
+
+    /** Returns the lines of the last health check output before the task was stopped as unhealthy. */
+    public static List<String> probe(Task task) {
+        String error = task.status().error().orElse("");
+        int at = error.indexOf(UNHEALTHY + ": ");
+        return at < 0
+                ? List.of()
+                : error.substring(at + UNHEALTHY.length() + 2)
+                        .lines()
+                        .map(TaskDescriptions::oneLine)
+                        .toList();
+    }
+
+    /** Returns what a task is waiting for, or an empty string if it reports nothing. */
+    public static String waiting(Task task, Instant now) {
+        if (task.notBefore().isAfter(now) && task.attempts().total() > 0) {
+            return "restart " + task.attempts().total() + " in "
+                    + Durations.brief(Duration.between(now, task.notBefore()));
+        }
+        if (task.waiting().isPresent()) {
+            return oneLine(task.waiting().get());
+        }
+        return task.status().error().map(TaskDescriptions::oneLine).orElse("");
+    }
+
+    /** Joins the first few names and counts the rest. */
+    static String some(List<String> names) {
+        int more = names.size() - NAMED;
+        return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    static String oneLine(String text) {
+        var clean = new StringBuilder();
+        text.strip().codePoints().forEach(code -> clean.appendCodePoint(Character.isISOControl(code) ? ' ' : code));
+        return clean.toString();
+    }
+}

@@ -1,0 +1,144 @@
+package io.stackctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.command.CommandContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What is read of a plain line is what the parser reads of it. */
+class FastParserTest {
+    @TempDir
+    private Path folder;
+
+    private Path forms = Path.of("");
+
+    @BeforeEach
+    void writeForms() throws IOException {
+        forms = folder.resolve("forms");
+        CommandIndexWriter.main(new String[] {forms.toString()});
+    }
+
+    /** The command and the options of every command, as the quick way or the parser leave them. */
+    private record Read(Object command, Object globals) {}
+
+    private boolean isPlain(String... line) {
+        return FastParser.command(CommandContext.ofProcess(), forms, line).isPresent();
+    }
+
+    private void sameAsParser(List<String> line) {
+        var words = line.toArray(String[]::new);
+        var quick = CommandContext.ofProcess();
+        var command = FastParser.command(quick, forms, words);
+        assertThat(command).as(String.join(" ", line)).isPresent();
+
+        var parsed = CommandContext.ofProcess();
+        var result = Stackctl.line(parsed, words).parseArgs(words);
+        while (result.hasSubcommand()) {
+            result = result.subcommand();
+        }
+        assertThat(new Read(command.get(), quick.globals()))
+                .as(String.join(" ", line))
+                .usingRecursiveComparison()
+                .ignoringFieldsMatchingRegexes(".*context.*")
+                .isEqualTo(new Read(result.commandSpec().userObject(), parsed.globals()));
+    }
+
+    @Test
+    void everyOptionAndArgumentOfEveryCommandIsReadAsTheParserReadsIt() throws IOException {
+        var lines = Files.readAllLines(forms);
+        int commands = 0;
+        for (int at = 0; at < lines.size(); ) {
+            var names = List.of(lines.get(at).split("\t", -1));
+            var words = List.of(names.getFirst().split(" ", -1));
+            boolean plain = true;
+            at++;
+            var arguments = new ArrayList<String>();
+            var options = new ArrayList<List<String>>();
+            for (; at < lines.size() && lines.get(at).startsWith("\t"); at++) {
+                var part = lines.get(at).split("\t", -1);
+                for (var name : part[2].split(" ", -1)) {
+                    switch (part[1]) {
+                        case CommandIndexWriter.FLAG -> options.add(List.of(name));
+                        case CommandIndexWriter.TEXT -> options.add(List.of(name, "a value=1"));
+                        case CommandIndexWriter.LIST -> options.add(List.of(name, "one,two", name, "-three"));
+                        case CommandIndexWriter.ARGUMENT -> arguments.add("given");
+                        case CommandIndexWriter.TYPE -> {
+                            // Of the command itself.
+                        }
+                        case CommandIndexWriter.PARSER -> plain = false;
+                        default -> arguments.addAll(List.of("first", "second"));
+                    }
+                }
+            }
+            if (!plain) {
+                assertThat(isPlain(words.toArray(String[]::new))).isFalse();
+                continue;
+            }
+            commands++;
+            for (var name : names) {
+                var all = new ArrayList<>(List.of(name.split(" ", -1)));
+                all.addAll(arguments);
+                sameAsParser(all);
+            }
+            for (var option : options) {
+                var line = new ArrayList<>(words);
+                line.addAll(option);
+                line.addAll(arguments);
+                sameAsParser(line);
+            }
+        }
+        assertThat(commands).isGreaterThan(50);
+    }
+
+    @Test
+    void whatIsTypedAllDayIsPlain() {
+        assertThat(isPlain("ls")).isTrue();
+        assertThat(isPlain("list", "--format", "json")).isTrue();
+        assertThat(isPlain("ps", "demo", "--no-trunc")).isTrue();
+        assertThat(isPlain("stack", "services", "demo")).isTrue();
+        assertThat(isPlain("config", "-c", "docker-compose.yml")).isTrue();
+        assertThat(isPlain("deploy", "-c", "docker-compose.yml", "demo", "--detach"))
+                .isTrue();
+        assertThat(isPlain("node", "ls", "--filter=role=manager")).isTrue();
+    }
+
+    @Test
+    void theRestIsForTheParser() {
+        assertThat(isPlain()).isFalse();
+        assertThat(isPlain("--version")).isFalse();
+        assertThat(isPlain("ps")).isFalse();
+        assertThat(isPlain("ps", "one", "two")).isFalse();
+        assertThat(isPlain("ps", "--help")).isFalse();
+        assertThat(isPlain("ps", "--no-such", "demo")).isFalse();
+        assertThat(isPlain("ps", "--format")).isFalse();
+        assertThat(isPlain("ps", "--no-trunc=false", "demo")).isFalse();
+        assertThat(isPlain("ps", "--no-trunc", "true", "demo")).isFalse();
+        assertThat(isPlain("deploy", "-cfile", "demo")).isFalse();
+        assertThat(isPlain("deploy", "-c", "file", "demo", "-", "other")).isFalse();
+        assertThat(isPlain("cp", "demo_web:/dump", "-", "--context", "prod")).isFalse();
+        assertThat(isPlain("node")).isFalse();
+        assertThat(isPlain("exec", "demo_web", "ls")).isFalse();
+        assertThat(isPlain("service", "create", "image:1")).isFalse();
+    }
+
+    @Test
+    void aLineThatIsNotPlainChangesNothing() {
+        var context = CommandContext.ofProcess();
+        assertThat(FastParser.command(context, forms, "ps", "--host", "unix:///a", "--no-such"))
+                .isEmpty();
+        assertThat(context.globals().host).isEmpty();
+    }
+
+    @Test
+    void withoutFormsTheParserReadsEverything() {
+        assertThat(FastParser.command(CommandContext.ofProcess(), folder.resolve("none"), "ls"))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,145 @@
+package io.stackctl.cli.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.client.NetworkPaths;
+import io.stackctl.cli.client.NetworkPaths.NetworkPath;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.spec.Platform;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** Three machines, each with its way to each other: what is wrong with one of them is told once, with its name. */
+class ConnectivityChecksTest {
+    private static final List<String> MACHINES = List.of("m1", "m2", "m3");
+
+    private static Node node(String name) {
+        return new Node(
+                new NodeId("id-" + name),
+                1,
+                Node.Role.WORKER,
+                Node.Availability.ACTIVE,
+                new TreeMap<>(),
+                new Node.Description(name, new Platform("linux", "x86_64"), 1, 1, new TreeMap<>(), 2, Optional.empty()),
+                new Node.NodeStatus(Node.State.READY, "", "192.0.2." + name.charAt(1) + ":2377"),
+                Instant.EPOCH,
+                Instant.EPOCH);
+    }
+
+    private static List<Finding> found(UnaryOperator<NetworkPath> change) {
+        var ways = new ArrayList<NetworkPath>();
+        for (var from : MACHINES) {
+            for (var to : MACHINES) {
+                if (!from.equals(to)) {
+                    ways.add(change.apply(
+                            new NetworkPath("id-" + from, "id-" + to, "", true, true, true, 1450, 1450, "", false)));
+                }
+            }
+        }
+        var members = MACHINES.stream()
+                .map(name -> new NetworkPaths.Member("id-" + name, ""))
+                .toList();
+        return new ConnectivityChecks(
+                        MACHINES.stream().map(ConnectivityChecksTest::node).toList(), new NetworkPaths(members, ways, 4789, 4788))
+                .run();
+    }
+
+    private static boolean touches(NetworkPath way, String name) {
+        return way.from().equals("id-" + name) || way.to().equals("id-" + name);
+    }
+
+    private static NetworkPath lost(NetworkPath way, boolean arrives) {
+        return new NetworkPath(way.from(), way.to(), "", true, arrives, false, 1450, 0, "", false);
+    }
+
+    @Test
+    void whereEverythingPassesThatIsSaid() {
+        assertThat(found(way -> way))
+                .containsExactly(
+                        Finding.ok("packets between containers", "they pass on each of 6 ways, also large ones"));
+    }
+
+    @Test
+    void aClosedPortIsToldOfTheMachineThatHasIt() {
+        assertThat(found(way -> touches(way, "m2") ? lost(way, way.from().equals("id-m2")) : way))
+                .containsExactly(Finding.fail(
+                        "packets between containers",
+                        "what m1, m3 send to UDP port 4789 of m2 does not arrive",
+                        "open it on m2 for 192.0.2.1, 192.0.2.3, in its firewall and in that of the provider"));
+        assertThat(found(way -> touches(way, "m3") ? lost(way, way.to().equals("id-m3")) : way))
+                .singleElement()
+                .extracting(Finding::text)
+                .isEqualTo("what m3 sends to UDP port 4789 of m1, m2 does not arrive");
+        assertThat(found(way -> touches(way, "m3") ? lost(way, false) : way))
+                .singleElement()
+                .extracting(Finding::text)
+                .isEqualTo("UDP port 4789 is closed between m3 and m1, m2");
+    }
+
+    @Test
+    void aPortOfEncryptedNetworksThatIsClosedOrTakenIsToldOnce() {
+        assertThat(found(way -> touches(way, "m2")
+                        ? new NetworkPath(way.from(), way.to(), "", true, true, true, 1450, 1450, "", true)
+                        : way))
+                .singleElement()
+                .extracting(Finding::text)
+                .isEqualTo(
+                        "nothing passes between m2 and m1, m3: UDP port 4788 is closed between them, or another program"
+                                + " has it");
+    }
+
+    @Test
+    void aWayThatTakesLessThanTheInterfacesIsToldWithWhatItTakes() {
+        assertThat(found(way -> touches(way, "m2")
+                        ? new NetworkPath(way.from(), way.to(), "", true, true, true, 1450, 1350, "no data passes", false)
+                        : way))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.text())
+                            .isEqualTo(
+                                    "between m2 and m1, m3 those of more than 1350 bytes are lost, and connections hang");
+                    assertThat(finding.remedy())
+                            .contains("takes only 1400 bytes")
+                            .contains("com.docker.network.driver.mtu: \"1350\"");
+                });
+    }
+
+    @Test
+    void tcpThatHangsWhereDatagramsPassIsToldOfTheCardThatWritesWrongChecksums() {
+        assertThat(found(way -> touches(way, "m1")
+                        ? new NetworkPath(way.from(), way.to(), "", true, true, true, 1450, 1450, "no data passes", false)
+                        : way))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.text()).startsWith("datagrams pass between m1 and m2, m3, and TCP does not");
+                    assertThat(finding.remedy()).contains("on m1: ethtool -K");
+                });
+    }
+
+    @Test
+    void aDaemonThatIsNotReachedIsToldWithThoseThatTried() {
+        assertThat(found(way -> way.to().equals("id-m1")
+                        ? new NetworkPath(
+                                way.from(),
+                                way.to(),
+                                "192.0.2.1:2377 does not answer",
+                                true,
+                                true,
+                                true,
+                                9,
+                                9,
+                                "",
+                                false)
+                        : way))
+                .containsExactly(Finding.fail(
+                        "daemon of m1",
+                        "192.0.2.1:2377 does not answer, as seen from m2, m3",
+                        "open that TCP port on m1 for the other machines of the cluster"));
+    }
+}

@@ -1,0 +1,183 @@
+package io.stackctl.e2e;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.EngineOptions;
+import io.stackctl.fixtures.engine.TestEngine;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Measures what docker's command line sees of a cluster of ours, and of the engine's own swarm mode: both on one engine, in turns. {@code
+ * docs/benchmarks/run-api} starts it; {@code docs/benchmarks.md} tells what came out.
+ */
+final class ApiMeasurements {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final List<String> PARTS = List.of("list", "events");
+    private static final String PEER = "peer";
+    /** A daemon is quick when its code has run some hundred times; a machine's has. */
+    private static final int WARMING_UP = 200;
+
+    private static final int LISTS = 40;
+    private static final int SERVICES = 1_000;
+    private static final int ROUNDS = 3;
+    private static final int REPLICAS = 10;
+    private static final int FOLLOWERS = 200;
+
+    private final Figures figures = new Figures();
+    private final Path root;
+    /** The sockets that speak the Engine API for a swarm, by whose it is. */
+    private final Map<String, Path> sockets = new TreeMap<>();
+
+    private ApiMeasurements(Path root) {
+        this.root = root;
+    }
+
+    /** Arguments: the file for the results, then which parts; all without. */
+    public static void main(String[] arguments) throws Exception {
+        var parts = arguments.length > 1 ? List.of(arguments).subList(1, arguments.length) : PARTS;
+        var measurements = new ApiMeasurements(Files.createTempDirectory("api"));
+        try {
+            measurements.measure(parts);
+        } finally {
+            measurements.figures.write(Path.of(arguments[0]));
+        }
+        System.exit(0);
+    }
+
+    private void measure(List<String> parts) throws Exception {
+        try (var engine = TestEngine.start(EngineOptions.plain());
+                var _ = new Peer(engine);
+                var machine = Installation.founded(root, engine.host())) {
+            sockets.put(PEER, engine.socket());
+            sockets.put("stackctl", machine.dockerSocket());
+            if (parts.contains("list")) {
+                list(machine, 1);
+                list(machine, SERVICES);
+            }
+            if (parts.contains("events")) {
+                events(engine);
+            }
+        }
+    }
+
+    private DockerTool peer() {
+        return docker(Objects.requireNonNull(sockets.get(PEER)));
+    }
+
+    private DockerTool docker(Path socket) {
+        return new DockerTool(socket, root);
+    }
+
+    /** Of tasks that no node may run: a thousand containers would measure the engine. */
+    private void list(Installation machine, int services) throws IOException {
+        var file = new StringBuilder("""
+                version: "3.8"
+                networks: {default: {ipam: {config: [{subnet: 10.91.0.0/16}]}}}
+                services:
+                """);
+        for (int number = 1; number <= services; number++) {
+            file.append("  web%d: {image: '%s', deploy: {placement: {constraints: [node.labels.nowhere==yes]}}}%n"
+                    .formatted(number, TestImages.IDLE));
+        }
+        Files.writeString(root.resolve("many.yml"), file);
+        var options = List.of("deploy", "--detach", "--resolve-image", "never", "-c", root + "/many.yml", "many");
+        require(machine.ask(options.toArray(String[]::new)));
+        var _ = peer().good(Stream.concat(Stream.of("stack"), options.stream()).toArray(String[]::new));
+        for (int round = -WARMING_UP; round < LISTS; round++) {
+            for (var whose : sockets.keySet()) {
+                long begin = System.nanoTime();
+                long lines =
+                        docker(sockets.get(whose)).good("service", "ls").lines().count();
+                if (lines != services + 1) {
+                    throw new IllegalStateException(whose + " lists " + lines + " lines");
+                }
+                if (round >= 0) {
+                    figures.add(
+                            "docker service ls, %,d service%s: %s".formatted(services, services == 1 ? "" : "s", whose),
+                            since(begin));
+                }
+            }
+        }
+        require(machine.ask("rm", "many"));
+        remove(peer(), "many");
+    }
+
+    private static void require(Installation.Ended ended) {
+        if (ended.code() != 0) {
+            throw new IllegalStateException(ended.all());
+        }
+    }
+
+    private static void remove(DockerTool docker, String stack) {
+        // The peer refuses to remove a network whose tasks are not gone yet.
+        Await.until("the stack is removed", LIMIT, () -> {
+            var _ = docker.run("stack", "rm", stack);
+            return docker.good("network", "ls", "-q", "--filter", "name=" + stack + "_")
+                            .isEmpty()
+                    && docker.good("service", "ls", "-q").isEmpty();
+        });
+    }
+
+    /** The same deploy alone, and while clients follow the events of whom it is asked of. */
+    private void events(TestEngine engine) throws Exception {
+        Files.writeString(root.resolve("ten.yml"), """
+                version: "3.8"
+                services:
+                  web: {image: '%s', stop_grace_period: 1s, deploy: {replicas: %d}}
+                """.formatted(TestImages.IDLE, REPLICAS));
+        for (int round = 0; round <= ROUNDS; round++) {
+            for (int followers : List.of(0, FOLLOWERS)) {
+                for (var whose : sockets.keySet()) {
+                    var took = deploy(engine, sockets.get(whose), followers);
+                    if (round > 0) {
+                        figures.add(
+                                "%d replicas, %d clients follow events: %s".formatted(REPLICAS, followers, whose),
+                                took);
+                    }
+                }
+            }
+        }
+    }
+
+    /** From the start of the command to the start of the last container. */
+    private Duration deploy(TestEngine engine, Path socket, int count) throws Exception {
+        var followers = new ArrayList<EventFollower>();
+        try (var starts = new Starts(engine.host(), REPLICAS)) {
+            for (int number = 0; number < count; number++) {
+                followers.add(EventFollower.of(socket));
+            }
+            long begin = System.nanoTime();
+            var _ = docker(socket)
+                    .good("stack", "deploy", "--detach=true", "--resolve-image", "never", "-c", "ten.yml", "ten");
+            var took = starts.await(begin);
+            for (var follower : followers) {
+                Await.until("all were told", LIMIT, () -> follower.heard("ten_web"));
+            }
+            return took;
+        } finally {
+            followers.forEach(EventFollower::close);
+            remove(docker(socket), "ten");
+            Await.until(
+                    "its containers are gone",
+                    LIMIT,
+                    () -> engine.client()
+                            .listContainersCmd()
+                            .withShowAll(true)
+                            .exec()
+                            .isEmpty());
+        }
+    }
+
+    private static Duration since(long begin) {
+        return Duration.ofNanos(System.nanoTime() - begin);
+    }
+}

@@ -1,0 +1,56 @@
+package io.stackctl.e2e;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+
+/** Asks a socket of the Docker Engine API as a script does, one request a connection. */
+record ApiSocket(Path socket) {
+    static final JsonMapper JSON = new JsonMapper();
+    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.1 (\\d{3}) .*");
+
+    /** {@code body}: missing when it is no JSON. */
+    record Answer(int status, JsonNode body) {}
+
+    Answer get(String target) throws IOException {
+        return ask("GET " + target, "");
+    }
+
+    Answer post(String target, JsonNode body) throws IOException {
+        var text = body.toString();
+        var length = text.getBytes(StandardCharsets.UTF_8).length;
+        return ask("POST " + target, "Content-Type: application/json\r\nContent-Length: " + length + "\r\n\r\n" + text);
+    }
+
+    /** {@code rest}: of the head, and the body behind it. */
+    private Answer ask(String what, String rest) throws IOException {
+        try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+            channel.connect(UnixDomainSocketAddress.of(socket));
+            // Of HTTP 1.0 nobody expects an answer in pieces.
+            var request =
+                    what + " HTTP/1.0\r\nHost: docker\r\nConnection: close\r\n" + (rest.isEmpty() ? "\r\n" : rest);
+            channel.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.UTF_8)));
+            var answer = new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8);
+            var status = STATUS.matcher(answer.lines().findFirst().orElse(""));
+            if (!status.matches()) {
+                throw new IOException("no answer to " + what + ": " + answer);
+            }
+            int end = answer.indexOf("\r\n\r\n");
+            var head = answer.substring(0, end);
+            return new Answer(
+                    Integer.parseInt(status.group(1)),
+                    head.contains("application/json") && !head.contains("chunked")
+                            ? JSON.readTree(answer.substring(end))
+                            : MissingNode.getInstance());
+        }
+    }
+}

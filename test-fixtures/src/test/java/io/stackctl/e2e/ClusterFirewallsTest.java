@@ -1,0 +1,69 @@
+package io.stackctl.e2e;
+
+import io.stackctl.fixtures.lab.PackageLayer;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Names and published ports work on a machine with a firewall, once that lets pass what the manual says. */
+@Tag("cluster")
+class ClusterFirewallsTest {
+    @RegisterExtension
+    private static final SharedLab LAB = new SharedLab();
+
+    private LabCluster cluster;
+    private Member guarded;
+    private ClusterWays ways;
+
+    @BeforeEach
+    void deploy() {
+        cluster = LAB.cluster();
+        guarded = cluster.member(5);
+        ways = new ClusterWays(cluster);
+        ways.deploy(cluster.member(1));
+    }
+
+    /** With its firewall: the next test finds it booted anew. */
+    @AfterEach
+    void switchOff() {
+        guarded.host().powerOff();
+    }
+
+    private void run(PackageLayer packages, String lines) throws IOException {
+        var folder = Files.createDirectories(guarded.host().folder().resolve(packages.name()));
+        guarded.host().run(packages.within(folder, lines));
+    }
+
+    @Test
+    void behindUfw() throws IOException {
+        var ufw = PackageLayer.with("ufw");
+        run(ufw, "ufw allow 2377/tcp\nufw --force enable");
+        ways.await(cluster.member(1));
+        run(ufw, "ufw reload");
+        ways.await(cluster.member(1));
+    }
+
+    /** The engine starts after it, as at a boot, and puts its bridges into a zone of its own. */
+    @Test
+    void behindFirewalld() throws IOException {
+        var firewalld = PackageLayer.with("firewalld", "dbus");
+        run(firewalld, """
+                for port in 2377/tcp 4789/udp 8080/tcp; do firewall-offline-cmd --add-port=$port; done
+                mkdir -p /run/dbus
+                dbus-daemon --system --fork </dev/null >/dev/null 2>&1
+                firewalld --nofork </dev/null >/dev/null 2>&1 &
+                timeout 60 sh -c 'until firewall-cmd --state; do sleep 0.2; done'
+                """);
+        guarded.host().engine().kill();
+        guarded.host().engine().start();
+        guarded.host().engine().awaitAnswer();
+        run(firewalld, "firewall-cmd --zone=docker --list-interfaces | grep -q br-");
+        ways.await(cluster.member(1));
+        run(firewalld, "firewall-cmd --reload");
+        ways.await(cluster.member(1));
+    }
+}

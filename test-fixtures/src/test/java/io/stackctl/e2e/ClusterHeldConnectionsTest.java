@@ -1,0 +1,89 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A single replica that comes up slowly is a pause for whoever asks for it, and no error. */
+@Tag("cluster")
+class ClusterHeldConnectionsTest {
+    private static final int UPDATES = 2;
+
+    private LabCluster cluster;
+    private Member manager;
+
+    @BeforeEach
+    void start() {
+        cluster = LabCluster.found(1, 1);
+        manager = cluster.member(1);
+        cluster.awaitWhole();
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    /** Longer than connections are held without a word, and shorter than the file says. */
+    private static String stack(int version) {
+        return """
+                services:
+                  web:
+                    image: %1$s
+                    environment: {LATE: "8", VERSION: "%2$d"}
+                    ports: [{target: 80, published: 8080, x-park: 60s}]
+                    deploy: {update_config: {monitor: 100ms}}
+                  client:
+                    image: %3$s
+                    command: [sh, -c, 'while :; do timeout 60 wget -q -O /dev/null http://web/ && echo answered || echo failed; sleep 0.1; done']
+                    depends_on: {web: {condition: service_healthy}}
+                    deploy: {mode: global}
+                """.formatted(TestImages.POLITE, version, TestImages.BOX);
+    }
+
+    @Test
+    void updatesOfASlowReplicaArePausesOnEveryMachineByNameAndByPort() throws IOException {
+        cluster.deployed(manager, "demo", stack(0));
+        var said = manager.host().folder().resolve("outside.log");
+        var hosts = cluster.members().stream()
+                .map(member -> member.host().address())
+                .collect(Collectors.joining(" "));
+        var script = """
+                ask() { while :; do %1$s timeout 60 %1$s wget -q -O /dev/null "http://$1:8080/" && echo "$1 answered" || echo "$1 failed"; sleep 0.1; done; }
+                for host in %2$s; do ask "$host" & done
+                wait
+                """.formatted(Commands.path("busybox", "busybox-static"), hosts);
+        var outside = manager.host().start(List.of("/bin/sh", "-c", script), Map.of(), said);
+        try {
+            for (int version = 1; version <= UPDATES; version++) {
+                cluster.deployed(manager, "demo", stack(version));
+                long before = answers().size();
+                Await.until(
+                        "everybody goes on", LabCluster.LIMIT, () -> answers().size() > before + 10);
+            }
+            assertThat(answers()).doesNotContain("failed").hasSizeGreaterThan(UPDATES);
+            var asked = Files.readString(said);
+            assertThat(asked).doesNotContain("failed");
+            cluster.members()
+                    .forEach(member -> assertThat(asked).contains(member.host().address() + " answered"));
+        } finally {
+            outside.kill();
+        }
+    }
+
+    /** What the containers of both machines heard. */
+    private List<String> answers() {
+        return manager.good("logs", "--raw", "demo_client").lines().toList();
+    }
+}

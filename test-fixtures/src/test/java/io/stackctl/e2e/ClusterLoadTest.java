@@ -1,0 +1,191 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * Whatever is done to a cluster by its operator, no request to a service is lost. {@code -Dload.requests=10000 -Dload.updates=1} makes each
+ * test a matter of a minute.
+ */
+@Tag("cluster")
+@Isolated("five machines need all of this one")
+class ClusterLoadTest {
+    private static final long REQUESTS = Long.getLong("load.requests", 100_000);
+    /** Of each order. */
+    private static final int UPDATES = Integer.getInteger("load.updates", 10);
+
+    private static final long SOME = 1_000;
+    private static final int REPLICAS = 4;
+
+    @RegisterExtension
+    private static final SharedLab LAB = new SharedLab();
+
+    private LabCluster cluster;
+
+    @BeforeEach
+    void take() {
+        cluster = LAB.cluster();
+    }
+
+    /** Asked are two managers and a worker; the containers that ask are on the workers, for they end with a drain. */
+    private ClusterLoad begin() throws IOException {
+        return begin(Load.THREADS);
+    }
+
+    private ClusterLoad begin(int threads) throws IOException {
+        return new ClusterLoad(
+                cluster,
+                REPLICAS,
+                List.of(cluster.member(1), cluster.member(2), cluster.member(5)),
+                cluster.workers(),
+                threads);
+    }
+
+    private static void assertNothingFailed(ClusterLoad load) throws IOException {
+        Await.until(REQUESTS + " requests", Duration.ofMinutes(10), () -> load.answered() >= REQUESTS);
+        assertNothingFailed(load.end());
+    }
+
+    private static void assertNothingFailed(Load.Counts counts) {
+        assertThat(counts.failures())
+                .as("failed of %d; slow: %s", counts.good(), counts.slow())
+                .isEmpty();
+        assertThat(counts.failed()).isZero();
+    }
+
+    /** What fails here is no fault of a change. */
+    @Test
+    void noRequestFailsWhileNothingChanges() throws IOException {
+        try (var load = begin()) {
+            assertNothingFailed(load);
+        }
+    }
+
+    @Test
+    void noRequestFailsThroughDrainsScalingAndTheLossOfTheLeader() throws IOException {
+        try (var load = begin()) {
+            for (var member : cluster.managers()) {
+                load.drain(member);
+            }
+            load.scale(10);
+            load.scale(2);
+            load.scale(10);
+            // It is away for longer than its supervisor would let it: the others change what its machine leads to.
+            cluster.leader().daemon().kill();
+            load.update("start-first", 10);
+            assertNothingFailed(load);
+        }
+    }
+
+    /**
+     * Each kernel knows tens of thousands of connections, those of the tasks that end among them, and clients come again from ports that it still
+     * remembers.
+     */
+    @Test
+    void noRequestFailsWhileTheKernelsForgetManyConnections() throws IOException {
+        try (var load = begin(5)) {
+            for (int round = 1; round <= 3; round++) {
+                load.scale(10);
+                long answered = load.answered();
+                Await.until("more requests", Duration.ofMinutes(10), () -> load.answered() >= answered + REQUESTS);
+                load.scale(2);
+                load.update("start-first", 10);
+            }
+            assertNothingFailed(load);
+        }
+    }
+
+    @Test
+    void noRequestFailsThroughUpdatesOfEachOrderAndTheirRollbacks() throws IOException {
+        try (var load = begin()) {
+            for (var order : List.of("stop-first", "start-first")) {
+                for (int i = 0; i < UPDATES; i++) {
+                    load.update(order, REPLICAS);
+                }
+                load.rollback();
+            }
+            assertNothingFailed(load);
+        }
+    }
+
+    /** Every machine gets and loses a bridge, a tunnel, a service address and published ports. */
+    @Test
+    void noRequestFailsWhileAnotherStackIsDeployedAndRemoved() throws IOException {
+        try (var load = begin()) {
+            var before = cluster.containers();
+            for (int i = 0; i < UPDATES; i++) {
+                cluster.deployed(cluster.leader(), "other", """
+                        services:
+                          web:
+                            image: %s
+                            ports: ["8091:80", "8091:80/udp"]
+                            deploy: {mode: global, update_config: {monitor: 1s}}
+                        """.formatted(TestImages.ECHO));
+                cluster.leader().good("rm", "other");
+                Await.until(
+                        "its containers are gone",
+                        LabCluster.LIMIT,
+                        () -> cluster.containers().equals(before));
+            }
+            assertNothingFailed(load);
+        }
+    }
+
+    @Test
+    void noRequestFailsWhileDaemonsAndEnginesRestart() throws IOException {
+        try (var load = begin()) {
+            for (var member : cluster.members()) {
+                member.restartDaemon();
+                member.awaitDaemon();
+                cluster.awaitWhole();
+            }
+            for (var member : cluster.members()) {
+                member.host().engine().kill();
+                member.host().engine().start();
+                member.host().engine().awaitAnswer();
+                cluster.awaitWhole();
+            }
+            load.update("stop-first", REPLICAS);
+            assertNothingFailed(load);
+        }
+    }
+
+    /** The selection that runs with everything else. */
+    @Test
+    @Tag("e2e")
+    void noRequestFailsThroughAnUpdateAndADrainNorOnceAKilledMachineCountsAsLost() throws IOException {
+        int everywhere = cluster.members().size();
+        var killed = cluster.member(5);
+        try (var load = new ClusterLoad(
+                cluster, everywhere, List.of(cluster.member(1), cluster.member(4)), List.of(cluster.member(4)))) {
+            load.update("start-first", everywhere);
+            load.drain(cluster.member(2));
+            assertNothingFailed(load.counts());
+
+            assertThat(killed.tasksRunning()).isNotEmpty();
+            killed.host().powerOff();
+            Await.until(
+                    "its tasks run elsewhere",
+                    LabCluster.LIMIT,
+                    () -> !cluster.node(cluster.leader(), killed).ready() && load.running() == everywhere);
+            // Who was connected to it, or tried to be, has given up.
+            load.pause();
+            long lost = load.counts().failed();
+            load.resume();
+            long answered = load.answered();
+            Await.until("more requests", LabCluster.LIMIT, () -> load.answered() >= answered + SOME);
+            var counts = load.end();
+            assertThat(counts.failed()).as("%s", counts.failures()).isEqualTo(lost);
+        }
+    }
+}

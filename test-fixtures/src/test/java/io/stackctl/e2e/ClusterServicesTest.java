@@ -1,0 +1,284 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.fixtures.lab.HostProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What services do that are spread over the machines of a cluster. */
+@Tag("cluster")
+class ClusterServicesTest {
+    @RegisterExtension
+    private static final SharedLab LAB = new SharedLab();
+
+    private LabCluster cluster;
+    private Member manager;
+    private Optional<HostProcess> client = Optional.empty();
+
+    @AfterEach
+    void stopClient() {
+        client.filter(HostProcess::alive).ifPresent(HostProcess::kill);
+    }
+
+    @BeforeEach
+    void take() {
+        cluster = LAB.cluster();
+        manager = cluster.leader();
+    }
+
+    /** One replica on each machine, two updated at a time. The port of a machine is served, or refused: nothing between. */
+    @Test
+    void anUpdateAndItsRollbackGoOverTheMachinesAndNobodyWhoAsksGetsHalfAnAnswer() {
+        cluster.deployed(manager, "demo", web(TestImages.ECHO));
+        var before = cluster.containers();
+        var said = client(cluster.members());
+        Await.until("each machine answers", LabCluster.LIMIT, () -> answering(said, "1") == 5);
+
+        cluster.deployed(manager, "demo", web(TestImages.ECHO_2));
+        Await.until("each machine answers anew", LabCluster.LIMIT, () -> answering(said, "2") == 5);
+        cluster.awaitTruth(manager);
+        assertThat(cluster.containers().values())
+                .allSatisfy(tasks -> assertThat(tasks).hasSize(1));
+        before.forEach((host, tasks) ->
+                assertThat(cluster.containers().get(host)).as(host).doesNotContainAnyElementsOf(tasks));
+
+        manager.good("rollback", "demo");
+        Await.until("each machine answers as before", LabCluster.LIMIT, () -> answering(said, "1") == 5);
+        cluster.awaitTruth(manager);
+        assertThat(lines(said))
+                .allMatch(line -> line.endsWith(" 1") || line.endsWith(" 2") || line.endsWith("Connection refused"));
+    }
+
+    private static String web(String image) {
+        return """
+                services:
+                  web:
+                    image: %s
+                    ports: ["8080:80"]
+                    deploy:
+                      replicas: 5
+                      placement: {max_replicas_per_node: 1}
+                      update_config: {parallelism: 2, monitor: 1s}
+                      rollback_config: {parallelism: 2, monitor: 1s}
+                """.formatted(image);
+    }
+
+    /** A client on the first machine, for as long as that one has power; what it heard is in the file. */
+    private Path client(List<Member> asked) {
+        var said = cluster.member(1).host().folder().resolve("client-" + System.nanoTime() + ".log");
+        var hosts = asked.stream().map(member -> member.host().address()).collect(Collectors.joining(" "));
+        // Asks each machine in turn, as a load balancer in front of them does, and writes who said what.
+        var script = """
+                while :; do
+                  for host in %2$s; do
+                    echo "$host $(%1$s timeout 5 %1$s wget -q -O - http://$host:8080/version 2>&1)"
+                  done
+                done
+                """.formatted(Commands.path("busybox", "busybox-static"), hosts);
+        client = Optional.of(cluster.member(1).host().start(List.of("/bin/sh", "-c", script), Map.of(), said));
+        return said;
+    }
+
+    /** How many machines gave that answer when they were asked last. */
+    private static long answering(Path said, String answer) {
+        var last = new TreeMap<String, String>();
+        lines(said).forEach(line -> last.put(line.split(" ", 2)[0], line.split(" ", 2)[1]));
+        return last.values().stream().filter(answer::equals).count();
+    }
+
+    /** Without one that is being written. */
+    private static List<String> lines(Path file) {
+        try {
+            var text = Files.readString(file);
+            return text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void everyMachineAnswersForAPublishedPortWhereverItsTaskIs() {
+        cluster.deployed(manager, "demo", pinned("host5"));
+        var said = client(cluster.workers());
+        Await.until("both workers answer", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
+        cluster.deployed(manager, "demo", pinned("host1"));
+        Await.until(
+                "both workers still answer", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
+        manager.good("rm", "demo");
+        Await.until("nobody answers", LabCluster.LIMIT, () -> last(said).equals(List.of("refused", "refused")));
+    }
+
+    /** Its task runs elsewhere, and both workers are asked all the time. */
+    @Test
+    void aMachineThatIsRemovedFromTheClusterAnswersForNoPublishedPort() {
+        cluster.deployed(manager, "demo", pinned("host1"));
+        var said = client(cluster.workers());
+        Await.until("both workers answer", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
+        var removed = cluster.member(5);
+
+        manager.good("node", "rm", "--force", cluster.node(manager, removed).id());
+
+        Await.until(
+                "only the one that is left answers",
+                LabCluster.LIMIT,
+                () -> last(said).equals(List.of("1", "refused")));
+        cluster.join(manager, removed);
+        Await.until(
+                "it answers again as a new node",
+                LabCluster.LIMIT,
+                () -> last(said).equals(List.of("1", "1")));
+    }
+
+    private static String pinned(String host) {
+        return """
+                services:
+                  web:
+                    image: %s
+                    ports: ["8080:80"]
+                    deploy: {placement: {constraints: [node.hostname == %s]}}
+                """.formatted(TestImages.ECHO, host);
+    }
+
+    /** The last word of each machine's last answer, in the order of their addresses. */
+    private static List<String> last(Path said) {
+        var last = new TreeMap<String, String>();
+        lines(said).forEach(line -> last.put(line.split(" ", 2)[0], line.substring(line.lastIndexOf(' ') + 1)));
+        return List.copyOf(last.values());
+    }
+
+    @Test
+    void aGlobalServiceRunsOnceOnEachMachineThatTakesTasks() {
+        cluster.deployed(manager, "demo", """
+                services:
+                  agent:
+                    image: %s
+                    stop_grace_period: 1s
+                    deploy: {mode: global}
+                """.formatted(TestImages.IDLE));
+        var whole = cluster.containers();
+        assertThat(whole.values()).allSatisfy(tasks -> assertThat(tasks).hasSize(1));
+
+        manager.good("node", "update", "--availability", "drain", "--wait", "--timeout", "1m", "host4");
+        cluster.member(5).host().powerOff();
+        Await.until(
+                "host5 is down",
+                LabCluster.LIMIT,
+                () -> !cluster.node(manager, cluster.member(5)).ready());
+        assertThat(cluster.member(4).tasksRunning()).isEmpty();
+        assertThat(cluster.runningByHost(manager, "demo").keySet()).containsExactly("host1", "host2", "host3");
+
+        manager.good("node", "update", "--availability", "active", "host4");
+        cluster.member(5).powerOn();
+        cluster.member(5).awaitDaemon();
+        Await.until(
+                "each machine runs one again",
+                LabCluster.LIMIT,
+                () -> cluster.containers().values().stream().allMatch(tasks -> tasks.size() == 1));
+        cluster.awaitRunning(manager, "demo", 5);
+        cluster.awaitTruth(manager);
+        var now = cluster.containers();
+        cluster.managers().forEach(member -> assertThat(now.get(member.name())).isEqualTo(whole.get(member.name())));
+    }
+
+    /** One machine in the first zone, four in the second: by machines alone it would have one task of five, or none. */
+    @Test
+    void tasksAreSpreadOverTheZonesBeforeTheyAreSpreadOverTheMachines() {
+        cluster.members()
+                .forEach(member ->
+                        label(member, "--label-add", "zone=" + (member.host().number() == 1 ? "a" : "b")));
+        cluster.deployed(manager, "demo", """
+                services:
+                  web:
+                    image: %s
+                    stop_grace_period: 1s
+                    deploy:
+                      replicas: 8
+                      placement: {preferences: [{spread: node.labels.zone}]}
+                """.formatted(TestImages.IDLE));
+        assertThat(cluster.containers().values()).extracting(Set::size).containsExactly(4, 1, 1, 1, 1);
+        cluster.members().forEach(member -> label(member, "--label-rm", "zone"));
+    }
+
+    private void label(Member member, String flag, String label) {
+        manager.good(
+                "node", "update", flag, label, cluster.node(manager, member).id());
+    }
+
+    /** Each line once and in its order, while a worker's daemon, the manager that is asked and the leader start anew. */
+    @Test
+    void whoFollowsALogMissesNothingWhileDaemonsRestart() {
+        cluster.deployed(manager, "demo", """
+                services:
+                  count:
+                    image: %s
+                    command: ["/bin/sh", "-c", "i=0; while :; do i=$$((i+1)); echo said $$i; sleep 0.5; done"]
+                    stop_grace_period: 1s
+                    deploy: {replicas: 5, placement: {max_replicas_per_node: 1}}
+                """.formatted(TestImages.BOX));
+        var asked = cluster.managersBut(manager).getFirst();
+        var output = asked.host().folder().resolve("followed.log");
+        var following = asked.follow(output, "service", "logs", "-f", "demo_count");
+        try {
+            awaitMore(output);
+            for (var member : List.of(cluster.member(5), asked, manager)) {
+                member.restartDaemon();
+                member.awaitDaemon();
+                awaitMore(output);
+            }
+            assertThat(following.isAlive()).as("%s", lines(output)).isTrue();
+        } finally {
+            following.destroy();
+        }
+        counted(output)
+                .forEach((task, numbers) -> assertThat(numbers)
+                        .as(task)
+                        .isEqualTo(
+                                IntStream.rangeClosed(1, numbers.size()).boxed().toList()));
+    }
+
+    /** Until each task was heard again, a few times. */
+    private static void awaitMore(Path output) {
+        var before = counted(output);
+        Await.until("more lines of each task", LabCluster.LIMIT, () -> {
+            var now = counted(output);
+            return now.size() == 5
+                    && now.entrySet().stream()
+                            .allMatch(task -> task.getValue().size()
+                                    > 3
+                                            + before.getOrDefault(task.getKey(), List.of())
+                                                    .size());
+        });
+    }
+
+    private static Map<String, List<Integer>> counted(Path output) {
+        var line = Pattern.compile("(\\S+) +\\| said (\\d+)");
+        var byTask = new TreeMap<String, List<Integer>>();
+        lines(output).stream()
+                .map(line::matcher)
+                .filter(Matcher::matches)
+                .forEach(match -> byTask.computeIfAbsent(match.group(1), _ -> new ArrayList<>())
+                        .add(Integer.parseInt(match.group(2))));
+        return byTask;
+    }
+}

@@ -1,0 +1,84 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.dockerjava.api.model.Container;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.lab.Lab;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A cluster without networks between its machines gets them, machine by machine, while its services are asked. */
+@Tag("cluster")
+@Isolated("three machines need all of this one")
+class ClusterUpgradeTest {
+    private static final long SOME = 1_000;
+
+    /** The first hosts manage. Ports and names of a machine are with the daemon until it is upgraded: they are refused while there is none. */
+    @ParameterizedTest(name = "{0} managers, in the order {1}")
+    @CsvSource({"1, 1 2 3", "3, 2 3 1"})
+    void whatAnsweredGoesOnAnsweringAndContainersJoinTheNetworksWithoutARestart(int managers, String order)
+            throws IOException {
+        var former = FormerBuild.of(FormerBuild.FORMAT_1);
+        try (var cluster = LabCluster.found(Lab.start(3), managers, former)) {
+            var ways = new ClusterWays(cluster);
+            ways.place(cluster.leader());
+            try (var load = new ClusterLoad(cluster, 3, cluster.members(), cluster.members())) {
+                var before = containers(cluster);
+                long refused = 0;
+                for (var number : order.split(" ", -1)) {
+                    var member = cluster.member(Integer.parseInt(number));
+                    assertThat(failed(load.counts(member)))
+                            .as("upgrades of others")
+                            .isZero();
+                    load.pause(member);
+                    member.upgrade();
+                    load.resume(member);
+                    refused += refusedAtFirst(load, member);
+                    cluster.awaitWhole();
+                }
+                ways.await(cluster.leader());
+                long answered = load.answered();
+                Await.until("more requests", LabCluster.LIMIT, () -> load.answered() >= answered + SOME);
+                assertThat(containers(cluster)).isEqualTo(before);
+                var counts = load.end();
+                assertThat(counts.failed()).as("%s", counts.failures()).isEqualTo(refused);
+            } catch (RuntimeException | Error failure) {
+                cluster.keepLogs("upgrade");
+                throw failure;
+            }
+        }
+    }
+
+    /** Until it is asked again, and again, and always answers. Whoever asks elsewhere notices nothing of that. */
+    private static long refusedAtFirst(ClusterLoad load, Member member) {
+        return Await.value(member.name() + " answers as before", LabCluster.LIMIT, () -> {
+            var begun = load.counts(member);
+            Await.until("more requests to " + member.name(), LabCluster.LIMIT, () -> {
+                var now = load.counts(member);
+                return IntStream.range(0, now.size())
+                        .allMatch(way -> now.get(way).good() >= begun.get(way).good() + SOME);
+            });
+            return failed(load.counts(member)) == failed(begun) ? Optional.of(failed(begun)) : Optional.empty();
+        });
+    }
+
+    private static long failed(List<Load.Counts> ways) {
+        return ways.stream().mapToLong(Load.Counts::failed).sum();
+    }
+
+    private static Set<String> containers(LabCluster cluster) {
+        return cluster.members().stream()
+                .flatMap(member -> member.host().engine().containers().stream())
+                .map(Container::getId)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,55 @@
+package io.stackctl.e2e;
+
+import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.lab.Host;
+import io.stackctl.fixtures.lab.Lab;
+import io.stackctl.fixtures.lab.PackageLayer;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Builds an image from programs of Debian packages, their libraries and busybox, because tests have no registry. */
+final class DebianImage {
+    private DebianImage() {}
+
+    /** Imports the image into the engine of every host. {@code programs}: absolute paths. */
+    static void load(Lab lab, String image, PackageLayer packages, String... programs) {
+        var archive = archive(lab.hosts().getFirst(), packages, "", programs);
+        lab.onEach(host -> importInto(host, archive, image));
+    }
+
+    /** Imports the image into one host's engine. {@code moreFiles}: shell commands that add files below {@code /image}. */
+    static void load(Host host, String image, PackageLayer packages, String moreFiles, String... programs) {
+        importInto(host, archive(host, packages, moreFiles, programs), image);
+    }
+
+    private static Path archive(Host first, PackageLayer packages, String moreFiles, String... programs) {
+        var folder = first.folder().resolve(packages.name());
+        var archive = first.folder().resolve(packages.name() + ".tar");
+        first.run("mkdir -p '" + folder + "'\n"
+                + packages.within(folder, """
+mkdir -p /image/bin /image/etc /image/tmp
+cp %1$s /image/bin/busybox
+for applet in $(%1$s --list); do [ -e /image/bin/$applet ] || ln -s busybox /image/bin/$applet; done
+for program in %2$s; do
+  cp -L $program /image/bin/
+  for library in $(ldd $program | grep -o '/[^ ]*'); do cp -L --parents $library /image; done
+done
+echo root:x:0:0::/:/bin/sh > /image/etc/passwd
+echo root:x:0: > /image/etc/group
+%4$s
+                tar -C /image -cf '%3$s' .
+""".formatted(
+                        Commands.path("busybox", "busybox-static"), String.join(" ", programs), archive, moreFiles)));
+        return archive;
+    }
+
+    private static void importInto(Host host, Path archive, String image) {
+        Commands.require(List.of(
+                Commands.path("docker", "docker.io"),
+                "-H",
+                host.engine().address(),
+                "import",
+                archive.toString(),
+                image));
+    }
+}

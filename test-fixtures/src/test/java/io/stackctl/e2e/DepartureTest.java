@@ -1,0 +1,164 @@
+package io.stackctl.e2e;
+
+import static io.stackctl.e2e.LocalDaemon.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes that leave, or are removed: nothing of them runs on, and the machine can join anew. */
+@Tag("e2e")
+class DepartureTest {
+    private static final String REMOVED = "This node was removed from its swarm";
+
+    @TempDir
+    private Path root;
+
+    private LocalDaemon daemon(String name) {
+        return new LocalDaemon(root, name);
+    }
+
+    /** A manager, and a worker that runs a task. */
+    private static void together(LocalDaemon manager, LocalDaemon worker) {
+        manager.init();
+        worker.join(manager, "worker");
+        manager.good("service", "create", "--detach", "--mode", "global", "--name", "web", "app:1");
+        Await.until("it runs a task", LIMIT, () -> !worker.engine().containers().isEmpty());
+    }
+
+    private static void awaitNothing(LocalDaemon worker) {
+        Await.until(
+                "it has ended what it ran",
+                LIMIT,
+                () -> worker.engine().containers().isEmpty());
+    }
+
+    @Test
+    void aNodeThatIsRemovedWhileItIsUpEndsWhatItRunsAndSaysSo() {
+        try (var manager = daemon("m");
+                var worker = daemon("w")) {
+            together(manager, worker);
+            var before = worker.id();
+
+            manager.good("node", "rm", "--force", before);
+
+            awaitNothing(worker);
+            assertThat(worker.good("info")).contains("Swarm: inactive", REMOVED, "stackctl swarm join");
+            assertThat(worker.ask("node", "ls").err()).startsWith(REMOVED);
+            worker.stop();
+            worker.start();
+            assertThat(worker.good("info")).contains(REMOVED);
+
+            worker.join(manager, "worker");
+            manager.awaitNodes("{{.Status}}", "Ready", "Ready");
+            assertThat(worker.id()).isNotEqualTo(before);
+            assertThat(worker.good("info")).doesNotContain(REMOVED);
+            assertThat(manager.engine().containers()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aNodeThatWasAwayWhenItWasRemovedHearsOfItWhenItIsBack() {
+        try (var manager = daemon("m");
+                var worker = daemon("w")) {
+            together(manager, worker);
+            var id = worker.id();
+            worker.stop();
+            manager.good("node", "rm", "--force", id);
+            assertThat(worker.engine().containers()).hasSize(1);
+
+            worker.start();
+
+            awaitNothing(worker);
+            Await.until("it says so", LIMIT, () -> worker.good("info").contains(REMOVED));
+            worker.good("swarm", "leave");
+            assertThat(worker.good("info")).contains("Swarm: inactive").doesNotContain("Error");
+        }
+    }
+
+    /** To lose all managers is no word of theirs. */
+    @Test
+    void aNodeThatFindsNoManagerRunsOn() {
+        try (var manager = daemon("m");
+                var worker = daemon("w")) {
+            together(manager, worker);
+            manager.good("swarm", "leave", "--force");
+            manager.init();
+            worker.stop();
+            worker.start();
+            // Whoever listens there now is of another cluster, and cannot speak for this one.
+            Await.until("it is back", LIMIT, () -> worker.good("info").contains("Swarm: active"));
+            assertThat(worker.engine().containers()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aLeaveThatTheEngineHoldsUpGoesOnWhenItIsBackAlsoInAnotherLifeOfTheDaemon() {
+        try (var manager = daemon("m");
+                var worker = daemon("w")) {
+            together(manager, worker);
+            worker.engine().silent(true);
+
+            var held = worker.ask("swarm", "leave");
+            assertThat(held.code()).as(held.all()).isEqualTo(1);
+            assertThat(held.err())
+                    .contains(
+                            "no container engine answers at idle: connection refused",
+                            "run \"stackctl swarm leave\" again");
+            worker.stop();
+            worker.start();
+            Await.until(
+                    "it says what holds it up",
+                    LIMIT,
+                    () -> worker.good("info").contains("no container engine answers at idle"));
+            var token = manager.good("swarm", "join-token", "-q", "worker");
+            assertThat(worker.ask("swarm", "join", "--token", token, manager.address())
+                            .err())
+                    .contains("no container engine answers at idle");
+
+            worker.engine().silent(false);
+            awaitNothing(worker);
+            worker.join(manager, "worker");
+            manager.awaitNodes("{{.Status}}", "Down", "Ready", "Ready");
+        }
+    }
+
+    @Test
+    void whatHoldsALeaveUpCanBeGivenUp() {
+        try (var manager = daemon("m");
+                var worker = daemon("w")) {
+            together(manager, worker);
+            var id = worker.id();
+            worker.engine().silent(true);
+            assertThat(worker.ask("swarm", "leave", "--force").err())
+                    .contains("WARNING: no container engine answers at idle", "The daemon goes on trying");
+            assertThat(worker.ask("swarm", "leave", "--force").err())
+                    .contains("docker rm -f $(docker ps -aq --filter label=io.stackctl.node=" + id + ")");
+            assertThat(worker.good("info")).contains("Swarm: inactive").doesNotContain("Error");
+            worker.engine().silent(false);
+        }
+    }
+
+    /** Such as a shell that somebody left there. */
+    @Test
+    void aBusyMountHoldsNobodyUp() throws IOException {
+        try (var manager = daemon("m")) {
+            manager.init();
+            var secrets = manager.data().resolveSibling("run/secrets");
+            var shell = new ProcessBuilder("sleep", "600")
+                    .directory(secrets.toFile())
+                    .start();
+            try {
+                manager.good("swarm", "leave", "--force");
+                manager.init();
+                manager.awaitNodes("{{.Status}}", "Ready");
+            } finally {
+                shell.destroyForcibly();
+            }
+        }
+    }
+}

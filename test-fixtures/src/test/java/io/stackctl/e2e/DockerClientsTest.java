@@ -1,0 +1,166 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.FreePorts;
+import io.stackctl.fixtures.engine.Commands;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Programs of the distribution that were written for Docker's swarm mode work on a cluster of ours. They are told the version of the API,
+ * which they would ask the engine for, and there is none here.
+ */
+@Tag("cluster")
+class DockerClientsTest {
+    private static final String EVERYDAY_CALLS = """
+            import sys, docker
+            client = docker.DockerClient(base_url=sys.argv[1], version="1.41")
+            secret = client.secrets.create(name="key", data=b"example", labels={"team": "a"})
+            config = client.configs.create(name="page", data=b"hello")
+            network = client.networks.create("front", driver="overlay", attachable=True)
+            types = docker.types
+            service = client.services.create(
+                "shop/web:1", name="web", labels={"team": "a"}, networks=["front"],
+                mode=types.ServiceMode("replicated", 2),
+                secrets=[types.SecretReference(secret.id, "key")],
+                configs=[types.ConfigReference(config.id, "page")])
+            assert [found.name for found in client.services.list(filters={"label": "team=a"})] == ["web"]
+            service.reload()
+            service.update(env=["A=1"])
+            service.reload()
+            spec = service.attrs["Spec"]["TaskTemplate"]["ContainerSpec"]
+            assert spec["Env"] == ["A=1"], spec
+            assert spec["Secrets"][0]["SecretName"] == "key", spec
+            service.scale(3)
+            assert client.nodes.list(filters={"role": "manager"})[0].attrs["ManagerStatus"]["Leader"]
+            assert client.swarm.attrs["JoinTokens"]["Worker"].startswith("SWMTKN-1-")
+            service.remove()
+            network.remove()
+            secret.remove()
+            assert client.services.list() == []
+            """;
+
+    private static final String PROMETHEUS = """
+            scrape_configs:
+              - {job_name: services, dockerswarm_sd_configs: [{host: "unix://SOCKET", role: services, refresh_interval: 1s}]}
+              - {job_name: tasks, dockerswarm_sd_configs: [{host: "unix://SOCKET", role: tasks, refresh_interval: 1s}]}
+              - {job_name: nodes, dockerswarm_sd_configs: [{host: "unix://SOCKET", role: nodes, refresh_interval: 1s}]}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private LocalDaemon daemon;
+    private Path socket;
+
+    @BeforeEach
+    void start() {
+        daemon = new LocalDaemon(folder, "m");
+        daemon.init();
+        socket = folder.resolve("m").resolve("run").resolve("docker.sock");
+    }
+
+    @AfterEach
+    void stop() {
+        daemon.close();
+    }
+
+    private String run(List<String> command) throws Exception {
+        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        builder.environment().put("HOME", folder.toString());
+        var process = builder.start();
+        process.getOutputStream().close();
+        var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(text).isZero();
+        return text;
+    }
+
+    @Test
+    void theSdkForPythonMakesItsEverydayCalls() throws Exception {
+        var python = Path.of("/usr/bin/python3").toString();
+        var _ = run(List.of(python, "-c", EVERYDAY_CALLS, "unix://" + socket));
+    }
+
+    @Test
+    void ansibleMakesAServiceOnce() throws Exception {
+        var service = "docker_host=unix://" + socket
+                + " api_version=1.41 name=web image=shop/web:1 replicas=2 resolve_image=no";
+        assertThat(ansible("docker_swarm_service", service)).contains("\"changed\": true");
+        assertThat(ansible("docker_swarm_service", service)).contains("\"changed\": false");
+        assertThat(ansible("docker_swarm_info", "docker_host=unix://" + socket + " api_version=1.41 services=yes"))
+                .contains("\"docker_swarm_manager\": true", "\"Name\": \"web\"");
+    }
+
+    private String ansible(String module, String arguments) throws Exception {
+        return run(List.of(
+                Commands.path("ansible", "ansible"),
+                "localhost",
+                "-e",
+                "ansible_python_interpreter=/usr/bin/python3",
+                "-m",
+                "community.docker." + module,
+                "-a",
+                arguments));
+    }
+
+    @Test
+    void prometheusDiscoversServicesTasksAndNodes() throws Exception {
+        var docker = new DockerTool(socket, folder);
+        docker.good("network", "create", "--driver", "overlay", "front");
+        docker.good(
+                "service", "create", "--detach", "--no-resolve-image", "--name", "web", "--network", "front", "a:1");
+        Files.writeString(folder.resolve("prometheus.yml"), PROMETHEUS.replace("SOCKET", socket.toString()));
+        int port = FreePorts.next();
+        var command = new ArrayList<>(List.of(Commands.path("prometheus", "prometheus")));
+        command.addAll(List.of("--config.file=prometheus.yml", "--storage.tsdb.path=data"));
+        command.add("--web.listen-address=127.0.0.1:" + port);
+        var process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("prometheus.log").toFile())
+                .start();
+        try (var http = HttpClient.newHttpClient()) {
+            Await.until(
+                    "it has found all",
+                    LocalDaemon.LIMIT,
+                    () -> targets(http, port)
+                            .containsAll(List.of(
+                                    "\"__meta_dockerswarm_service_name\":\"web\"",
+                                    "\"__meta_dockerswarm_task_desired_state\":\"running\"",
+                                    "\"__meta_dockerswarm_node_manager_leader\":\"true\"")));
+        } finally {
+            process.destroy();
+            process.waitFor();
+        }
+    }
+
+    /** The labels that it found, each as it stands in the answer. */
+    private static List<String> targets(HttpClient http, int port) {
+        try {
+            var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/targets"))
+                    .build();
+            var answer =
+                    http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+            return List.of(answer.split("[,{}]", -1));
+        } catch (IOException notYet) {
+            return List.of();
+        } catch (InterruptedException e) {
+            throw new AssertionError("interrupted", e);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.engine.Commands;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Docker's own tool, which knows nothing of us. {@code folder}: where it runs. */
+record DockerTool(Path socket, Path folder) {
+    /** {@code text}: what it printed, to whom ever. */
+    record Run(int code, String text) {}
+
+    private List<String> command(String... arguments) {
+        var command = new ArrayList<>(List.of(Commands.path("docker", "docker.io"), "--host", "unix://" + socket));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    Run run(String... arguments) {
+        return run(command(arguments));
+    }
+
+    private Run run(List<String> command) {
+        try {
+            var process = new ProcessBuilder(command)
+                    .directory(folder.toFile())
+                    .redirectErrorStream(true)
+                    .start();
+            process.getOutputStream().close();
+            var text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return new Run(process.waitFor(), text.strip());
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** What somebody sees who sits at a terminal of 24 lines. {@code line}: as a shell reads it. */
+    String atTerminal(String line) {
+        var whole = "stty rows 24 cols 80; exec " + String.join(" ", command()) + " " + line;
+        var run = run(List.of("script", "--quiet", "--return", "--command", whole, "/dev/null"));
+        assertThat(run.code()).as(line + "\n" + run.text()).isZero();
+        return run.text();
+    }
+
+    /** A command that goes on; what it prints is in the file. */
+    Process start(Path output, String... arguments) throws IOException {
+        return new ProcessBuilder(command(arguments))
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+    }
+
+    /** What it prints, when it succeeds. */
+    String good(String... arguments) {
+        var run = run(arguments);
+        assertThat(run.code())
+                .as(String.join(" ", arguments) + "\n" + run.text())
+                .isZero();
+        return run.text();
+    }
+}

@@ -1,0 +1,183 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The walk through swarm mode that docker's own tutorial takes, by docker's own tool, with real containers. */
+@Tag("e2e")
+class DockerWalkthroughTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    @RegisterExtension
+    static final SharedMachine SHARED = new SharedMachine();
+
+    @TempDir
+    private Path folder;
+
+    private DockerTool docker;
+
+    @BeforeEach
+    void find() {
+        docker = new DockerTool(SHARED.machine().dockerSocket(), folder);
+    }
+
+    private String good(String line) {
+        return docker.good(line.split(" "));
+    }
+
+    @Test
+    void aServiceIsMadeScaledUpdatedRolledBackAndRemoved() {
+        assertThat(good("service create --no-resolve-image --replicas 1 --update-monitor 500ms --name dockerworld "
+                        + TestImages.IDLE))
+                .contains("overall progress: 1 out of 1 tasks")
+                .contains("verify: Service ")
+                .contains(" converged");
+        assertThat(good("service ls --format {{.Name}}|{{.Mode}}|{{.Replicas}}|{{.Image}} --filter name=dockerworld"))
+                .isEqualTo("dockerworld|replicated|1/1|" + TestImages.IDLE);
+        assertThat(good("service inspect --pretty dockerworld"))
+                .contains(
+                        "Name:\t\tdockerworld\n",
+                        "Service Mode:\tReplicated\n Replicas:\t1\n",
+                        " Image:\t\t" + TestImages.IDLE);
+
+        assertThat(good("service scale dockerworld=3"))
+                .contains("dockerworld scaled to 3", "overall progress: 3 out of 3 tasks");
+        var updated = good("service update --no-resolve-image --image " + TestImages.IDLE_2 + " dockerworld");
+        assertThat(updated).contains("overall progress: 1 out of 3 tasks");
+        // Docker's tool says no more of an update that is completed when it looks again.
+        Await.until(
+                "the update is completed",
+                LIMIT,
+                () -> good("service inspect --format {{.UpdateStatus.State}} dockerworld")
+                        .equals("completed"));
+        assertThat(good("service ps --format {{.Name}}|{{.Image}} --filter desired-state=running dockerworld")
+                        .lines())
+                .containsExactlyInAnyOrder(
+                        "dockerworld.1|" + TestImages.IDLE_2,
+                        "dockerworld.2|" + TestImages.IDLE_2,
+                        "dockerworld.3|" + TestImages.IDLE_2);
+
+        assertThat(good("service rollback dockerworld"))
+                .contains(
+                        "rollback: rolled back on request", "overall progress: rolling back update: 3 out of 3 tasks");
+        // Docker's tool watches the tasks for as long as an update says, the cluster for as long as a rollback does.
+        Await.until(
+                "the rollback is completed",
+                LIMIT,
+                () -> good("service inspect --format {{.Spec.TaskTemplate.ContainerSpec.Image}}|{{.UpdateStatus.State}}"
+                                + " dockerworld")
+                        .equals(TestImages.IDLE + "|rollback_completed"));
+        assertThat(good("service rm dockerworld")).isEqualTo("dockerworld");
+    }
+
+    @Test
+    void aStackIsWaitedForItsLogIsFollowedAndAContainerIsEntered() throws IOException {
+        Files.writeString(folder.resolve("stack.yml"), """
+                version: "3.8"
+                services:
+                  talker:
+                    image: '%s'
+                    command: [sh, -c, "while :; do echo tick; sleep 1; done"]
+                    stop_grace_period: 1s
+                    deploy: {replicas: 2, update_config: {monitor: 500ms}}
+                """.formatted(TestImages.BOX));
+        assertThat(good("stack deploy --detach=false --resolve-image never -c stack.yml dockerstack"))
+                .contains("Creating service dockerstack_talker", " converged");
+        assertThat(good("stack services --format {{.Name}}|{{.Replicas}} dockerstack"))
+                .isEqualTo("dockerstack_talker|2/2");
+
+        var log = folder.resolve("log");
+        var follower = docker.start(log, "service", "logs", "--follow", "--tail", "1", "dockerstack_talker");
+        try {
+            Await.until("both tasks talk", LIMIT, () -> {
+                var text = read(log);
+                return text.contains("dockerstack_talker.1.")
+                        && text.contains("dockerstack_talker.2.")
+                        && text.contains("| tick");
+            });
+            assertThat(follower.isAlive()).isTrue();
+        } finally {
+            follower.destroy();
+        }
+
+        var container = good("ps -q --latest --filter label=com.docker.stack.namespace=dockerstack");
+        assertThat(good("exec " + container + " echo hello")).isEqualTo("hello");
+        assertThat(docker.atTerminal("exec -it " + container + " tty")).contains("/dev/pts/0");
+
+        assertThat(good("stack rm --detach=false dockerstack")).contains("Removing service dockerstack_talker");
+        // Docker's tool waits until the tasks have ended; the node removes their containers after that.
+        Await.until(
+                "no container is left",
+                LIMIT,
+                () -> good("ps -aq --filter label=com.docker.stack.namespace=dockerstack")
+                        .isEmpty());
+    }
+
+    /** What the cluster has no part in goes to the engine as it is, in pieces both ways. */
+    @Test
+    void anImageIsBuiltSavedRemovedLoadedAndRun() throws IOException {
+        var content = new byte[20 << 20];
+        new Random(1).nextBytes(content);
+        Files.write(folder.resolve("content"), content);
+        Files.writeString(folder.resolve("Dockerfile"), """
+                FROM %s
+                COPY content /content
+                RUN busybox wc -c /content > /size
+                """.formatted(TestImages.BOX));
+        assertThat(good("build --tag built:1 .")).contains("Step 3/3", "Successfully tagged built:1");
+        var image = good("images --quiet --no-trunc built:1");
+
+        good("save --output saved built:1");
+        good("rmi built:1");
+        assertThat(good("images --quiet built:1")).isEmpty();
+        assertThat(good("load --input saved")).isEqualTo("Loaded image: built:1");
+        assertThat(good("images --quiet --no-trunc built:1")).isEqualTo(image);
+
+        assertThat(good("run --name built built:1 busybox cat /size")).isEqualTo(content.length + " /content");
+        good("cp built:/content back");
+        assertThat(folder.resolve("back")).hasBinaryContent(content);
+        good("rm built");
+        good("rmi built:1");
+    }
+
+    @Test
+    void eachOfManyClientsHearsWhatChanges() throws IOException {
+        Files.writeString(folder.resolve("page"), "hello");
+        var followers = new ArrayList<EventFollower>();
+        try {
+            for (int number = 0; number < 300; number++) {
+                followers.add(EventFollower.of(docker.socket()));
+            }
+            good("config create heard page");
+            Await.until(
+                    "all hear of the config",
+                    LIMIT,
+                    () -> followers.stream().allMatch(follower -> follower.heard("\"heard\"")));
+        } finally {
+            followers.forEach(EventFollower::close);
+            good("config rm heard");
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

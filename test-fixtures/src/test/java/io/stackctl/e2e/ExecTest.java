@@ -1,0 +1,250 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.EngineOptions;
+import io.stackctl.fixtures.engine.TestEngine;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands in containers, from the user's terminal or pipe to a real engine. */
+@Tag("e2e")
+class ExecTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private static TestEngine engine;
+    private static Installation machine;
+
+    @TempDir
+    static Path root;
+
+    @BeforeAll
+    static void deploy() throws IOException {
+        engine = TestEngine.start(EngineOptions.withLiveRestore());
+        machine = Installation.founded(root, engine.host());
+        var deployed = machine.ask(
+                "deploy",
+                "-c",
+                machine.write("stack.yml", """
+                services:
+                  web:
+                    image: %s
+                    command: ["sleep", "100000"]
+                    stop_grace_period: 1s
+                    deploy: {replicas: 2, update_config: {monitor: 1s}}
+                """.formatted(TestImages.BOX)).toString(),
+                "demo");
+        assertThat(deployed.code()).as(deployed.all()).isZero();
+    }
+
+    @AfterAll
+    static void stop() {
+        machine.close();
+        engine.close();
+    }
+
+    @Test
+    void bothOutputsAndTheExitCodeAreTheCommandsOwn() {
+        var ended = machine.run(
+                "exec",
+                "-e",
+                "GREETING=hello",
+                "-w",
+                "/bin",
+                "demo_web.2",
+                "sh",
+                "-c",
+                "echo $GREETING; pwd >&2; exit 42");
+        assertThat(ended).isEqualTo(new Installation.Ended(42, "hello\n", "/bin\n"));
+    }
+
+    @Test
+    void aContainerThatIsNotHealthyYetTakesCommandsAndFilesAndShowsItsLog() throws IOException {
+        var file = machine.write("starting.yml", """
+                services:
+                  db:
+                    image: %s
+                    command: ["sh", "-c", "echo waiting; exec sleep 100000"]
+                    stop_grace_period: 1s
+                    healthcheck: {test: ["CMD", "false"], interval: 1s, start_period: 10m}
+                """.formatted(TestImages.BOX));
+        good("deploy", "--detach", "-c", file.toString(), "early");
+        try {
+            Await.until(
+                    "exec works",
+                    LIMIT,
+                    () -> machine.ask("exec", "early_db", "--", "true").code() == 0);
+
+            good("cp", file.toString(), "early_db:/copied");
+            assertThat(good("exec", "early_db.1", "--", "cat", "/copied")).contains("start_period");
+            assertThat(good("logs", "early_db")).contains("waiting");
+            assertThat(good("ps", "early")).contains("Starting");
+        } finally {
+            good("rm", "early");
+        }
+    }
+
+    @Test
+    void whatIsPipedInComesOutWholeAndTheCommandSeesItsEnd() {
+        var text = "0123456789abcdef".repeat(1 << 16);
+        var ended = machine.run(text.getBytes(StandardCharsets.US_ASCII), "exec", "-i", "demo_web", "cat");
+        assertThat(ended.code()).as(ended.errors()).isZero();
+        assertThat(ended.output().equals(text)).as("1 MB comes back as it was").isTrue();
+    }
+
+    @Test
+    void aTerminalHasTheSizeOfTheUsersWindow() {
+        var ended = machine.runAtTerminal(
+                33, 77, "exec", "-it", "demo_web", "sh", "-c", "'until stty size | grep 77; do sleep 0.1; done'");
+        assertThat(ended.output()).as(ended.all()).contains("33 77");
+        assertThat(ended.code()).isZero();
+    }
+
+    @Test
+    void aWindowThatGetsAnotherSizeIsFollowed() throws IOException {
+        var tool = String.join(" ", machine.command("exec", "demo_web.2", "test", "-e", "/tmp/looked"));
+        var ended = machine.runBeside(
+                "until " + tool + "; do :; done; stty cols 99 </dev/tty",
+                33,
+                77,
+                "exec",
+                "-it",
+                "demo_web.2",
+                "sh",
+                "-c",
+                "'touch /tmp/looked; until stty size | grep 99; do sleep 0.1; done'");
+        assertThat(ended.output()).as(ended.all()).contains("33 99");
+    }
+
+    @Test
+    void whatCannotRunIsSaidInTheEnginesWordsOrOurs() {
+        var missing = machine.ask("exec", "demo_web", "no-such-program");
+        assertThat(missing.code()).as(missing.all()).isIn(126, 127);
+        assertThat(missing.all()).contains("no-such-program");
+
+        var unknown = machine.ask("exec", "demo_wep", "true");
+        assertThat(unknown.code()).isEqualTo(1);
+        assertThat(unknown.errors()).contains("no such task or service: demo_wep (did you mean demo_web?)");
+
+        var piped = machine.ask("exec", "-it", "demo_web", "sh");
+        assertThat(piped.errors()).contains("the input device is not a TTY");
+    }
+
+    @Test
+    void aCommandEndsWithItsClient() throws IOException {
+        var running = machine.start("exec", "demo_web.1", "sleep", "4242");
+        Await.until("it runs", LIMIT, () -> runs("sleep 4242"));
+        running.process().destroy();
+        Await.until("it has ended", LIMIT, () -> !runs("sleep 4242"));
+    }
+
+    @Test
+    void filesGoInAndComeOutAsTheyAre() throws IOException {
+        var site = root.resolve("site");
+        var folder = Files.createDirectories(site.resolve("pictures"));
+        Files.writeString(folder.resolve("a b.txt"), "hello");
+        Files.createSymbolicLink(folder.resolve("link"), Path.of("a b.txt"));
+        good("cp", site.toString(), "demo_web.2:/var");
+        assertThat(good("exec", "demo_web.2", "sh", "-c", "cat /var/site/pictures/link; stat -c %u /var/site"))
+                .isEqualTo("hello0\n");
+        good("cp", site + "/.", "demo_web.2:/srv");
+        good("cp", folder.resolve("a b.txt").toString(), "demo_web.2:/srv/pictures/b.txt");
+
+        good("cp", "demo_web.2:/srv", root.resolve("out").toString());
+        assertThat(root.resolve("out/pictures/b.txt")).hasContent("hello");
+        assertThat(Files.readSymbolicLink(root.resolve("out/pictures/link"))).isEqualTo(Path.of("a b.txt"));
+        good("cp", "demo_web.2:/srv/pictures/b.txt", root.resolve("out").toString());
+        assertThat(root.resolve("out/b.txt")).hasContent("hello");
+    }
+
+    @Test
+    void whatCannotBeCopiedIsToldAndChangesNothing() {
+        assertThat(machine.ask("cp", "demo_web:/no/such/file", root.toString()).errors())
+                .contains("/no/such/file");
+        assertThat(machine.ask("cp", "/etc/hostname", "demo_web:/no/such/folder/")
+                        .errors())
+                .contains("there is no folder demo_web:/no/such/folder/");
+        assertThat(machine.ask("cp", "/etc", "demo_web:/bin/busybox").errors())
+                .contains("demo_web:/bin/busybox is a file, and /etc is a folder");
+        assertThat(machine.ask("cp", "/etc", "/tmp").errors()).contains("has to be in a container");
+    }
+
+    @Test
+    void anAttachedClientSeesWhatTheProcessSaysAndItsEnd() throws IOException {
+        var deployed = machine.ask(
+                "deploy",
+                "-c",
+                machine.write("console.yml", """
+                services:
+                  console:
+                    image: %s
+                    command: ["sh", "-c", "read line; echo you said $$line; exit 5"]
+                    stdin_open: true
+                    deploy: {restart_policy: {condition: none}, update_config: {monitor: 1s}}
+                """.formatted(TestImages.BOX)).toString(),
+                "console");
+        assertThat(deployed.code()).as(deployed.all()).isZero();
+        var ended = machine.run("hello\n".getBytes(StandardCharsets.US_ASCII), "attach", "console_console");
+        assertThat(ended).isEqualTo(new Installation.Ended(5, "you said hello\n", ""));
+        good("rm", "console");
+    }
+
+    @Test
+    void topTellsWhatEachTaskUses() {
+        assertThat(good("top", "--no-stream", "--format", "{{.Name}} {{.CPUPerc}} {{.MemUsage}}", "demo"))
+                .containsPattern("(?m)^demo_web\\.1 \\d+\\.\\d% .*iB / .*iB$")
+                .contains("demo_web.2 ");
+        assertThat(good("top", "--no-stream", "--by", "service", "--format", "{{.Name}} {{.Tasks}}", "demo_web"))
+                .isEqualTo("demo_web 2\n");
+    }
+
+    @Test
+    void eachUseIsInTheEvents() {
+        good("exec", "demo_web.1", "true");
+        good("cp", "/etc/hostname", "demo_web.1:/tmp");
+        // The note of a use is written while the command ends.
+        Await.until("both are there", LIMIT, () -> {
+            var events = good("events", "--since", "1h", "--format", "{{.Event}} {{.Name}}");
+            return events.contains("exec demo_web.1\n") && events.contains("copy demo_web.1\n");
+        });
+    }
+
+    private static String good(String... arguments) {
+        var ended = machine.run(arguments);
+        assertThat(ended.code()).as(ended.all()).isZero();
+        return ended.output();
+    }
+
+    @Test
+    void aTaskIsRunOnceLikeThoseOfAServiceAndThenRemoved() {
+        var run = machine.run(
+                "run", "-e", "GREETING=hello", "demo_web", "sh", "-c", "echo $GREETING; echo trouble >&2; exit 3");
+        assertThat(run).isEqualTo(new Installation.Ended(3, "hello\n", "trouble\n"));
+        assertThat(machine.ask("service", "ls", "--format", "{{.Name}}").output())
+                .isEqualTo("demo_web\n");
+    }
+
+    @Test
+    void anImageThatIsNotThereEndsARunWithTheReason() {
+        var run = machine.ask("run", "test/nothing:1", "true");
+        assertThat(run.code()).as(run.all()).isEqualTo(1);
+        assertThat(run.errors()).contains("test/nothing:1");
+    }
+
+    private static boolean runs(String command) {
+        return machine.ask("exec", "demo_web.1", "ps", "-o", "args")
+                .output()
+                .lines()
+                .anyMatch(command::equals);
+    }
+}

@@ -1,0 +1,113 @@
+package io.stackctl.e2e;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.node.HeapKeeper;
+import io.stackctl.node.NodeDaemon;
+import io.stackctl.node.member.NodeConfig;
+import io.stackctl.node.store.FatalExit;
+import io.stackctl.node.store.StoreException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+
+/** One or more whole daemons in a process of their own, whose engines do nothing. */
+final class IdleDaemons implements AutoCloseable {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    private final List<Path> sockets;
+    private final Path log;
+    private final Process process;
+
+    private IdleDaemons(List<Path> sockets, Path log, Process process) {
+        this.sockets = sockets;
+        this.log = log;
+        this.process = process;
+    }
+
+    /** {@code options}: of the JVM. */
+    static IdleDaemons start(Path folder, int count, List<String> options) {
+        var command =
+                new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java")));
+        command.addAll(options);
+        command.addAll(List.of(
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-cp",
+                System.getProperty("java.class.path"),
+                IdleDaemons.class.getName(),
+                folder.toString(),
+                String.valueOf(count)));
+        var log = folder.resolve("stackd.log");
+        try {
+            Files.createDirectories(folder);
+            var process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+            var sockets = IntStream.range(0, count)
+                    .mapToObj(number -> socket(folder, number))
+                    .toList();
+            return new IdleDaemons(sockets, log, process);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    List<Path> sockets() {
+        return sockets;
+    }
+
+    long pid() {
+        return process.pid();
+    }
+
+    Path log() {
+        return log;
+    }
+
+    /** Processor time since its start, in seconds. */
+    double processorTime() {
+        return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
+    }
+
+    @Override
+    public void close() {
+        process.destroy();
+        Await.until("the daemons have ended", LIMIT, () -> !process.isAlive());
+    }
+
+    private static Path socket(Path folder, int number) {
+        return folder.resolve("run" + number).resolve("stackctl.sock");
+    }
+
+    /** Arguments: the folder, and how many. */
+    public static void main(String[] arguments) throws StoreException, InterruptedException {
+        var folder = Path.of(arguments[0]);
+        FatalExit fatal = (cause, fault) -> {
+            System.err.println(cause);
+            fault.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        };
+        for (int number = 0; number < Integer.parseInt(arguments[1]); number++) {
+            var run = folder.resolve("run" + number);
+            var config = new NodeConfig(
+                    folder.resolve("data" + number),
+                    run,
+                    socket(folder, number),
+                    "unix://" + folder.resolve("engine.sock"),
+                    Optional.empty());
+            var daemon = NodeDaemon.start(config, _ -> new IdleRuntime(), fatal);
+            Runtime.getRuntime().addShutdownHook(new Thread(daemon::close));
+        }
+        new HeapKeeper().start();
+        new CountDownLatch(1).await();
+    }
+}

@@ -1,0 +1,206 @@
+package io.stackctl.e2e;
+
+import io.stackctl.cluster.Node;
+import io.stackctl.fixtures.FakeUses;
+import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.ContainerState.Condition;
+import io.stackctl.node.docker.ContainerState.Health;
+import io.stackctl.node.docker.ContainerOperations;
+import io.stackctl.node.docker.EngineDescription;
+import io.stackctl.node.docker.EngineEvent;
+import io.stackctl.node.docker.LocalImage;
+import io.stackctl.node.docker.RegistryImage;
+import io.stackctl.node.docker.RegistryLogin;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Platform;
+import io.stackctl.view.NetworkAssignment;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+
+/**
+ * An engine that does nothing, at once: every image is there, and what is started runs until it is stopped. What is
+ * measured over it is ours alone.
+ */
+final class IdleRuntime implements ContainerRuntime {
+    private record Container(String name, String task, SortedMap<String, String> labels, Condition condition) {}
+
+    /** By name, which serves as the id as well. */
+    private final Map<String, Container> containers = new ConcurrentHashMap<>();
+
+    private final Map<String, NetworkAssignment> networks = new ConcurrentHashMap<>();
+    private volatile boolean silent;
+
+    /** As an engine that has stopped, or hangs; what it ran stays. */
+    void silent(boolean now) {
+        silent = now;
+    }
+
+    private void answer() throws RuntimeFailure {
+        if (silent) {
+            throw RuntimeFailure.unreachable("idle", new IOException("connection refused"));
+        }
+    }
+
+    @Override
+    public EngineDescription describe() throws RuntimeFailure {
+        answer();
+        return new EngineDescription(
+                new Node.Engine("28.0.0", "1.48", Immutable.emptyMap(), List.of("Network/bridge")),
+                "idle",
+                new Platform("linux", "x86_64"),
+                64_000_000_000L,
+                256L << 30,
+                Immutable.emptyMap(),
+                false);
+    }
+
+    @Override
+    public Optional<LocalImage> image(String reference) {
+        return Optional.of(new LocalImage(reference, List.of()));
+    }
+
+    @Override
+    public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login) {
+        return Optional.empty();
+    }
+
+    @Override
+    public void pull(String reference, Optional<RegistryLogin> login) {}
+
+    @Override
+    public void ensureNetwork(NetworkAssignment network) {
+        networks.put(network.id().value(), network);
+    }
+
+    @Override
+    public void removeNetwork(String name) {
+        networks.remove(name);
+    }
+
+    @Override
+    public List<String> networks() {
+        return List.copyOf(networks.keySet());
+    }
+
+    @Override
+    public Created create(ContainerDefinition order) {
+        containers.putIfAbsent(
+                order.name(), new Container(order.name(), order.task(), order.labels(), Condition.CREATED));
+        return new Created(order.name(), List.of());
+    }
+
+    @Override
+    public void start(String container) {
+        become(container, Condition.RUNNING);
+    }
+
+    @Override
+    public void stop(String container, Duration grace) throws RuntimeFailure {
+        answer();
+        become(container, Condition.EXITED);
+    }
+
+    @Override
+    public void unpause(String container) {
+        throw new AssertionError("no container of this engine is ever paused");
+    }
+
+    @Override
+    public void rename(String container, String name) {
+        throw new AssertionError("no container of this engine is ever renamed");
+    }
+
+    private void become(String container, Condition condition) {
+        containers.computeIfPresent(
+                container, (_, now) -> new Container(now.name(), now.task(), now.labels(), condition));
+    }
+
+    @Override
+    public void remove(String container) throws RuntimeFailure {
+        answer();
+        containers.remove(container);
+    }
+
+    @Override
+    public Optional<ContainerState> inspect(String container) {
+        return Optional.ofNullable(containers.get(container)).map(IdleRuntime::state);
+    }
+
+    private static ContainerState state(Container found) {
+        return new ContainerState(
+                found.name(),
+                found.name(),
+                found.labels(),
+                found.condition(),
+                0,
+                0,
+                false,
+                Optional.empty(),
+                Health.NONE,
+                Optional.empty(),
+                false,
+                List.of(),
+                List.of());
+    }
+
+    @Override
+    public List<OwnContainer> containers() {
+        return containers.values().stream()
+                .map(found -> new OwnContainer(
+                        found.name(), found.name(), found.task(), found.condition() == Condition.RUNNING))
+                .toList();
+    }
+
+    /** Nothing happens by itself. */
+    @Override
+    public EventStream events() {
+        var closed = new CountDownLatch(1);
+        return new EventStream() {
+            @Override
+            public Optional<EngineEvent> next() throws RuntimeFailure {
+                try {
+                    closed.await();
+                    return Optional.empty();
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "interrupted");
+                }
+            }
+
+            @Override
+            public void close() {
+                closed.countDown();
+            }
+        };
+    }
+
+    @Override
+    public LogStream logs(String container, LogQuery query) {
+        return new LogStream() {
+            @Override
+            public Optional<LogFrame> next() {
+                return Optional.empty();
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @Override
+    public ContainerOperations uses(String container) {
+        return new FakeUses(container, () -> containers.containsKey(container));
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,159 @@
+package io.stackctl.e2e;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.lab.Fabric;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A client of {@link LoadProgram} at work, wherever it runs, seen through its folder. */
+record Load(Path folder) {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    /** Of each kind, as a rule. */
+    static final int THREADS = 2;
+
+    /** Over TCP, with a connection for each request and with many on one. */
+    static final List<String> STREAMS = List.of("new", "kept");
+
+    /** The same over UDP, with a socket each and all from one, beside {@link #STREAMS}. */
+    static final List<String> ALL = List.of("new", "kept", "datagram", "flow");
+
+    /**
+     * What came of it so far.
+     *
+     * @param failures when, which kind, why
+     * @param slow answered, and not at once
+     */
+    record Counts(long good, long failed, List<String> failures, List<String> slow) {
+        static final Counts NONE = new Counts(0, 0, List.of(), List.of());
+
+        Counts {
+            failures = List.copyOf(failures);
+            slow = List.copyOf(slow);
+        }
+
+        Counts plus(Counts other) {
+            return new Counts(
+                    good + other.good, failed + other.failed, both(failures, other.failures), both(slow, other.slow));
+        }
+
+        private static List<String> both(List<String> some, List<String> others) {
+            return Stream.concat(some.stream(), others.stream()).toList();
+        }
+    }
+
+    /** On this machine. */
+    static Load at(Path root, int port) throws IOException {
+        var load = in(root);
+        var process = new ProcessBuilder(
+                        command(LoadProgram.path().toString(), "127.0.0.1", port, load.folder.toString(), STREAMS))
+                .redirectErrorStream(true)
+                .redirectOutput(load.folder.resolve("output").toFile())
+                .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        return load;
+    }
+
+    /** Beside the hosts of a lab. */
+    static Load outside(Fabric fabric, Path root, String host, int port, List<String> kinds) throws IOException {
+        var load = in(root);
+        var program = LoadProgram.path().toString();
+        fabric.startOutside("exec " + String.join(" ", command(program, host, port, load.folder.toString(), kinds)));
+        return load;
+    }
+
+    /** One that somebody else starts, with {@link #command} and {@link #mounts}. */
+    static Load in(Path root) throws IOException {
+        return new Load(Files.createTempDirectory(root, "load"));
+    }
+
+    /** For a container of any image. */
+    static List<String> command(String host, int port) {
+        return command(host, port, STREAMS);
+    }
+
+    static List<String> command(String host, int port, List<String> kinds) {
+        return command(LoadProgram.INSIDE, host, port, "/counts", kinds);
+    }
+
+    private static List<String> command(String program, String host, int port, String folder, List<String> kinds) {
+        var command = new ArrayList<>(List.of(program, "ask", host, Integer.toString(port), folder));
+        command.addAll(kinds);
+        return command;
+    }
+
+    /** Each as source:target. */
+    List<String> mounts() {
+        return List.of(LoadProgram.mount(), folder + ":/counts");
+    }
+
+    /** Lets it ask, and waits until requests are answered. All servers are up. */
+    void begin() throws IOException {
+        begin(THREADS);
+    }
+
+    /** {@code threads}: that ask, of each kind. */
+    void begin(int threads) throws IOException {
+        Files.move(Files.writeString(folder.resolve("threads"), Integer.toString(threads)), folder.resolve("begin"));
+        Await.until("answers to the load in " + folder, LIMIT, () -> counts().good() > 0);
+    }
+
+    /** Until {@link #resume} it has no connections and asks for nothing. */
+    void pause() throws IOException {
+        Files.writeString(folder.resolve("pause"), "");
+        Await.until("the pause of the load in " + folder, LIMIT, () -> says("resting=1"));
+    }
+
+    /** Goes on, and waits until requests are answered. */
+    void resume() throws IOException {
+        var before = counts().good();
+        Files.delete(folder.resolve("pause"));
+        Await.until("answers to the load in " + folder, LIMIT, () -> says("resting=0") && counts().good() > before);
+    }
+
+    private boolean says(String line) {
+        return lines().contains(line);
+    }
+
+    void stop() throws IOException {
+        Files.writeString(folder.resolve("stop"), "");
+    }
+
+    /** Ends it, and says what came of it. */
+    Counts end() throws IOException {
+        stop();
+        Await.until("the end of the load in " + folder, LIMIT, () -> Files.exists(folder.resolve("ended")));
+        return counts();
+    }
+
+    Counts counts() {
+        var lines = lines();
+        return new Counts(sum(lines, ".good="), sum(lines, ".failed="), told(lines, "FAILED "), told(lines, "slow "));
+    }
+
+    private List<String> lines() {
+        try {
+            var file = folder.resolve("counts");
+            return Files.exists(file) ? Files.readAllLines(file) : List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<String> told(List<String> lines, String begin) {
+        return lines.stream().filter(line -> line.startsWith(begin)).toList();
+    }
+
+    private static long sum(List<String> lines, String key) {
+        return lines.stream()
+                .filter(line -> line.contains(key))
+                .mapToLong(line -> Long.parseLong(line.substring(line.indexOf('=') + 1)))
+                .sum();
+    }
+}

@@ -1,0 +1,41 @@
+package io.stackctl.e2e;
+
+import io.stackctl.fixtures.engine.Commands;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/** The native server and client of {@code src/main/c/load.c}, compiled when a test asks for them. */
+final class LoadProgram {
+    private static final Path SOURCE = Path.of("src/main/c/load.c").toAbsolutePath();
+    private static final Path PROGRAM = Path.of("target/load").toAbsolutePath();
+
+    /** Where it is in a container that has {@link #mount}. */
+    static final String INSIDE = "/bin/load";
+
+    private LoadProgram() {}
+
+    static synchronized Path path() {
+        try {
+            if (!Files.exists(PROGRAM)
+                    || Files.getLastModifiedTime(PROGRAM).compareTo(Files.getLastModifiedTime(SOURCE)) < 0) {
+                var next = PROGRAM.resolveSibling("load.next");
+                var compiler = Commands.path("gcc", "gcc libc6-dev");
+                Commands.require(
+                        List.of(compiler, "-O2", "-static", "-pthread", "-o", next.toString(), SOURCE.toString()));
+                Files.move(next, PROGRAM, StandardCopyOption.ATOMIC_MOVE);
+            }
+            return PROGRAM;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** For a container of any image. */
+    static String mount() {
+        return path() + ":" + INSIDE + ":ro";
+    }
+}

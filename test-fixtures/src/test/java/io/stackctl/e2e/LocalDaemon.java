@@ -1,0 +1,190 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.ToolRun;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.FreePorts;
+import io.stackctl.node.DaemonBugs;
+import io.stackctl.node.NodeDaemon;
+import io.stackctl.node.control.ContainedBugs;
+import io.stackctl.node.control.containment.Activity;
+import io.stackctl.node.member.NodeConfig;
+import io.stackctl.node.member.DockerApiAddress;
+import io.stackctl.node.metrics.MetricsAddress;
+import io.stackctl.node.store.StoreException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** A whole daemon in this process, with an engine that does nothing: it stops and comes back at once. */
+final class LocalDaemon implements AutoCloseable {
+    static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private final Path folder;
+    private final Optional<DockerApiAddress> tools;
+    private final IdleRuntime engine = new IdleRuntime();
+    private String address = "127.0.0.1:" + FreePorts.next();
+    private final MetricsAddress metrics = new MetricsAddress("127.0.0.1", FreePorts.next());
+    private final CompletableFuture<String> ended = new CompletableFuture<>();
+    private final Map<Activity, Long> bugs = new EnumMap<>(Activity.class);
+    private Optional<NodeDaemon> daemon = Optional.empty();
+
+    LocalDaemon(Path root, String name) {
+        this(root, name, Optional.empty());
+    }
+
+    private LocalDaemon(Path root, String name, Optional<DockerApiAddress> tools) {
+        this.folder = root.resolve(name);
+        this.tools = tools;
+        start();
+    }
+
+    /** One that lets Docker's tools in by a port of this machine. */
+    static LocalDaemon withPort(Path root, String name, int port) {
+        var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        return new LocalDaemon(root, name, Optional.of(new DockerApiAddress(listen, List.of("manager.example"))));
+    }
+
+    void start() {
+        var config = new NodeConfig(
+                data(),
+                folder.resolve("run"),
+                socket(),
+                "unix://" + folder.resolve("engine.sock"),
+                Optional.empty(),
+                Optional.of(metrics),
+                tools);
+        try {
+            Files.createDirectories(folder);
+            daemon = Optional.of(
+                    NodeDaemon.start(config, _ -> engine, (cause, fault) -> ended.complete(cause + ": " + fault)));
+        } catch (StoreException | IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    void stop() {
+        countBugs();
+        daemon.ifPresent(NodeDaemon::close);
+        daemon = Optional.empty();
+    }
+
+    private void countBugs() {
+        daemon.map(DaemonBugs::of)
+                .ifPresent(counts -> counts.forEach((activity, count) -> bugs.merge(activity, count, Long::sum)));
+    }
+
+    IdleRuntime engine() {
+        return engine;
+    }
+
+    /** For callers on this machine. */
+    String host() {
+        return "unix://" + socket();
+    }
+
+    String address() {
+        return address;
+    }
+
+    /** Where metrics and health are asked for. */
+    URI metrics(String path) {
+        return URI.create("http://" + metrics + path);
+    }
+
+    /** Another port, as far as one machine has other addresses; the daemon is still to be told. */
+    String movedAddress() {
+        address = "127.0.0.1:" + FreePorts.next();
+        return address;
+    }
+
+    Path data() {
+        return folder.resolve("data");
+    }
+
+    private Path socket() {
+        return folder.resolve("run").resolve("stackctl.sock");
+    }
+
+    ToolRun ask(String... arguments) {
+        return ToolRun.of(socket(), "", arguments);
+    }
+
+    /** A command that is waited for; {@code err} has what it has told so far. */
+    CompletableFuture<ToolRun> begin(ByteArrayOutputStream err, String... arguments) {
+        return ToolRun.begun(socket(), err, arguments);
+    }
+
+    ToolRun tell(String input, String... arguments) {
+        return ToolRun.of(socket(), input, arguments);
+    }
+
+    /** What the tool prints, when it succeeds. */
+    String good(String... arguments) {
+        var run = ask(arguments);
+        assertThat(run.code())
+                .as(String.join(" ", arguments) + "\n" + run.all())
+                .isZero();
+        return run.out().strip();
+    }
+
+    void init(String... more) {
+        var all = Stream.concat(
+                Stream.of("swarm", "init", "--listen-addr", address, "--advertise-addr", address), Stream.of(more));
+        good(all.toArray(String[]::new));
+    }
+
+    void join(LocalDaemon manager, String role) {
+        var token = manager.good("swarm", "join-token", "-q", role);
+        good(
+                "swarm",
+                "join",
+                "--token",
+                token,
+                "--listen-addr",
+                address,
+                "--advertise-addr",
+                address,
+                manager.address());
+    }
+
+    String id() {
+        return good("info", "-f", "{{.Swarm.NodeID}}");
+    }
+
+    /** Until {@code node ls} says so of each, in the order of their ids. */
+    void awaitNodes(String format, String... wanted) {
+        Await.until(
+                String.join(", ", wanted),
+                LIMIT,
+                () -> ask("node", "ls", "--format", format)
+                        .out()
+                        .lines()
+                        .sorted()
+                        .toList()
+                        .equals(List.of(wanted)));
+    }
+
+    @Override
+    public void close() {
+        countBugs();
+        if (daemon.isPresent()) {
+            ask("swarm", "leave", "--force");
+        }
+        stop();
+        assertThat(ended).isNotDone();
+        ContainedBugs.assertNone(bugs);
+    }
+}

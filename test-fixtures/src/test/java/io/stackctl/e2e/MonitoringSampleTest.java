@@ -1,0 +1,123 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.fixtures.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The stack in {@code samples/monitoring} watches the cluster that it runs on, with the distribution's Prometheus in its image. */
+@Tag("cluster")
+class MonitoringSampleTest {
+    private static final Path SAMPLE = Path.of("..", "samples", "monitoring");
+    private static final String PROMETHEUS = "prom/prometheus:v2.53.4";
+    private static final String GRAFANA = "grafana/grafana-oss:11.6.1";
+
+    private LabCluster cluster;
+    private Member manager;
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = LabCluster.found(Lab.start(2), 1);
+        manager = cluster.member(1);
+        for (var member : cluster.members()) {
+            member.restartDaemonWith("--metrics-addr", "0.0.0.0:9323");
+            var address = member.host().engine().address();
+            make(address, PROMETHEUS, Commands.path("prometheus", "prometheus"));
+            // Something that listens where Grafana does.
+            make(address, GRAFANA, Commands.path("busybox", "busybox-static"), "httpd", "-f", "-p", "3000");
+        }
+        // Where a machine has it, and the sample looks for it.
+        manager.host()
+                .run("mkdir /run/stackctl && mount --bind '" + manager.socket().getParent() + "' /run/stackctl");
+        cluster.awaitWhole();
+    }
+
+    /** An image of a program of this machine, with what it needs from here. */
+    private static void make(String engine, String image, String program, String... arguments) {
+        var entry = Stream.concat(Stream.of(program), Stream.of(arguments)).collect(Collectors.joining("\", \""));
+        var lines = """
+                tar --create --dereference --absolute-names /etc/passwd %1$s $(ldd %1$s | grep -o '/[^ ]*') |
+                  %2$s -H %3$s import --change 'ENTRYPOINT ["%5$s"]' - %4$s
+                """.formatted(program, Commands.path("docker", "docker.io"), engine, image, entry);
+        Commands.require(List.of("/bin/sh", "-ec", lines));
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    /** The sample's files where the manager finds them. {@code for: 2m} and the like take no time here. */
+    private void deploy() throws IOException {
+        try (var files = Files.list(SAMPLE)) {
+            for (var file : files.toList()) {
+                var text = Files.readString(file)
+                        .replaceAll("(for|scrape_interval|evaluation_interval|refresh_interval): \\d+[sm]", "$1: 1s");
+                manager.write(file.getFileName().toString(), text);
+            }
+        }
+        manager.good(
+                "deploy",
+                "--resolve-image",
+                "never",
+                "-c",
+                manager.host().folder().resolve("docker-compose.yml").toString(),
+                "monitoring");
+    }
+
+    private String ask(String path) {
+        var wget = Commands.path("busybox", "busybox-static") + " wget -q -O - ";
+        var address = "http://" + manager.host().address() + ":9090/api/v1/" + path;
+        return String.join("\n", cluster.lab().fabric().outside(wget + "'" + address + "' || true"));
+    }
+
+    private static List<String> found(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void prometheusFindsEachNodeAndTellsOfAServiceThatIsShortOfTasks() throws IOException {
+        deploy();
+        Await.until(
+                "both nodes are up",
+                LabCluster.LIMIT,
+                () -> found("\"instance\":\"host\\d\"", ask("query?query=up==1"))
+                                .size()
+                        == 2);
+        assertThat(found("\"alertname\":\"Service[^\"]*\"", ask("alerts"))).isEmpty();
+
+        manager.good(
+                "service", "create", "-d", "--constraint", "node.labels.none==1", "--name", "stuck", TestImages.IDLE);
+        Await.until("it tells of the service", LabCluster.LIMIT, () -> {
+            var alerts = ask("alerts");
+            return alerts.contains("\"alertname\":\"ServiceShortOfTasks\"")
+                    && alerts.contains("\"service\":\"stuck\"")
+                    && alerts.contains("\"state\":\"firing\"");
+        });
+        assertThat(ask("label/__name__/values"))
+                .contains(found("stackctl_\\w+", read("grafana-dashboard.json") + read("rules.yml")));
+    }
+
+    private static String read(String file) throws IOException {
+        return Files.readString(SAMPLE.resolve(file));
+    }
+}

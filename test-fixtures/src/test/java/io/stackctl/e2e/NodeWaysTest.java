@@ -1,0 +1,165 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.ClusterSettings;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** What operators get wrong between machines is found, and told with the name of the machine. */
+@Tag("cluster")
+@Isolated("five machines need all of this one")
+class NodeWaysTest {
+    @RegisterExtension
+    private static final SharedLab LAB = new SharedLab();
+
+    private LabCluster cluster;
+
+    @BeforeEach
+    void take() {
+        cluster = LAB.cluster();
+    }
+
+    private String doctor() {
+        return cluster.member(1).run("doctor").out();
+    }
+
+    @Test
+    @Tag("e2e")
+    void aDataPortThatOneMachineForgotToOpenIsNamedWithTheMachine() {
+        Await.until(
+                "packets pass between all machines",
+                LabCluster.LIMIT,
+                () -> doctor().contains("they pass on each of 20 ways, also large ones"));
+
+        cluster.lab().fabric().closeUdp(cluster.member(4).host(), ClusterSettings.DATA_PATH_PORT);
+
+        // An earlier test may have given a machine another address.
+        var others = IntStream.of(1, 2, 3, 5)
+                .mapToObj(number -> cluster.member(number).host().address())
+                .collect(Collectors.joining(", "));
+        // One look may miss a machine that is slow to answer.
+        Await.until("all ways to it are named", LabCluster.LIMIT, () -> {
+            var found = doctor();
+            return found.contains("what host1, host2, host3, host5 send to UDP port 4789 of host4 does not arrive")
+                    && found.contains("open it on host4 for " + others);
+        });
+    }
+
+    @Test
+    void aWayThatLosesLargePacketsIsNamedWithWhatPasses() {
+        cluster.lab().fabric().narrow(cluster.member(5).host(), 1400);
+
+        assertThat(doctor())
+                .contains("between host5 and host1, host2, host3, host4 those of more than 1350 bytes are lost")
+                .contains("com.docker.network.driver.mtu: \"1350\"");
+    }
+
+    /** A kernel drops TCP segments whose checksums are wrong. The lab's cards write none, so a rule drops them. */
+    @Test
+    void tcpThatIsLostInTheTunnelWhileDatagramsPassIsToldOfTheMachinesCard() {
+        var host = cluster.member(5).host();
+        var nft = Commands.path("nft", "nftables");
+        host.run(nft + """
+                 -f - <<END
+                table ip card {
+                  chain lost {
+                    type filter hook prerouting priority -400; iifname "vx-transit" meta l4proto tcp drop
+                  }
+                }
+                END
+                """);
+        try {
+            Await.until("all ways of it are named", LabCluster.LIMIT, () -> {
+                var found = doctor();
+                return found.contains("datagrams pass between host5 and host1, host2, host3, host4, and TCP does not")
+                        && found.contains("try on host5: ethtool -K DEVICE tx-checksum-ip-generic off");
+            });
+        } finally {
+            host.run(nft + " delete table ip card");
+        }
+    }
+
+    /** Programs that keep a machine's network as their own files say do that to interfaces of others. */
+    @Test
+    void whatLeadsToOtherMachinesComesBackWhenSomethingTakesItAway() {
+        var member = cluster.member(2);
+        var line = Commands.path("ip", "iproute2") + " link del vx-transit && exec sleep 600";
+        var log = member.host().folder().resolve("taken.log");
+        var thief = member.host().start(List.of("/bin/sh", "-c", line), Map.of(), log);
+        Await.until(
+                "the daemon puts it back",
+                LabCluster.LIMIT,
+                () -> said(member.log()).contains("something has changed the interfaces"));
+        thief.kill();
+
+        Await.until(
+                "packets pass again",
+                LabCluster.LIMIT,
+                () -> doctor().contains("they pass on each of 20 ways, also large ones"));
+    }
+
+    /** The kernel lets nobody change a table that another process owns. */
+    @Test
+    void aNodeWhoseRulesCannotFollowIsNamedAndHoldsUpNoDeploy() {
+        var manager = cluster.member(1);
+        var stalled = cluster.member(5);
+        var release = stalled.host().folder().resolve("release");
+        var lines = """
+                table=$(%1$s list tables ip | grep stackctl-)
+                { echo "delete $table; add $table { flags owner; }"; cat %2$s; } | %1$s -i
+                """.formatted(Commands.path("nft", "nftables"), release);
+
+        stalled.host().run("mkfifo " + release);
+        var _ = stalled.host().start(List.of("/bin/sh", "-c", lines), Map.of(), release.resolveSibling("owner.log"));
+        try {
+            Await.until(
+                    "its table is taken",
+                    LabCluster.LIMIT,
+                    () -> said(stalled.log()).contains("the firewall's table cannot be restored"));
+
+            var deploy = cluster.deploy(manager, "demo", """
+                    services:
+                      web:
+                        image: %s
+                        stop_grace_period: 1s
+                        ports: ["8080:80"]
+                        deploy: {replicas: 5}
+                    """.formatted(TestImages.ECHO));
+
+            assertThat(deploy.code()).as(deploy.all()).isZero();
+            assertThat(cluster.runningByHost(manager, "demo")).doesNotContainKey("host5");
+            assertThat(List.of(deploy, manager.run("ps", "demo"), manager.run("node", "ls")))
+                    .allSatisfy(run -> assertThat(run.all()).contains("node host5 is behind"));
+            assertThat(doctor()).containsPattern("node host5 +behind");
+        } finally {
+            stalled.host().run(": > " + release + "; rm " + release);
+        }
+        Await.until(
+                "it has caught up",
+                LabCluster.LIMIT,
+                () -> !manager.run("node", "ls").all().contains("behind"));
+    }
+
+    private static String said(Path log) {
+        try {
+            return Files.readString(log);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.FreePorts;
+import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Prometheus, told nothing but where the socket is, reads what a task measures. */
+@Tag("cluster")
+class ScrapedTasksTest {
+    @RegisterExtension
+    static final SharedMachine SHARED = new SharedMachine();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void eachTaskIsFoundAndRead() throws Exception {
+        var machine = SHARED.machine();
+        var file = machine.write("metered.yml", """
+                services:
+                  web:
+                    image: %s
+                    command: [sh, -c, 'mkdir /www; echo "visits 3" > /www/metrics; exec httpd -f -p 80 -h /www']
+                    stop_grace_period: 1s
+                    deploy: {replicas: 2}
+                """.formatted(TestImages.BOX));
+        assertThat(machine.ask("deploy", "--resolve-image", "never", "-c", file.toString(), "metered")
+                        .code())
+                .isZero();
+        Files.writeString(folder.resolve("prometheus.yml"), """
+                global: {scrape_interval: 1s}
+                scrape_configs:
+                  - job_name: tasks
+                    dockerswarm_sd_configs:
+                      - {host: "unix://%s", role: tasks, refresh_interval: 1s, filters: [{name: service, values: [metered_web]}]}
+                    relabel_configs:
+                      - {source_labels: [__meta_dockerswarm_task_slot], target_label: slot}
+                """.formatted(machine.dockerSocket()));
+        int port = FreePorts.next();
+        var process = new ProcessBuilder(
+                        Commands.path("prometheus", "prometheus"),
+                        "--config.file=prometheus.yml",
+                        "--storage.tsdb.path=data",
+                        "--web.listen-address=127.0.0.1:" + port)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("prometheus.log").toFile())
+                .start();
+        try {
+            Await.until("both tasks are read", LocalDaemon.LIMIT, () -> {
+                var answer = ask(port);
+                return List.of("\"slot\":\"1\"", "\"slot\":\"2\"", ",\"3\"]").stream()
+                        .allMatch(answer::contains);
+            });
+        } finally {
+            process.destroy();
+            process.waitFor();
+            assertThat(machine.ask("rm", "metered").code()).isZero();
+        }
+    }
+
+    private static String ask(int port) {
+        var query = URI.create("http://127.0.0.1:" + port + "/api/v1/query?query=visits");
+        try (var answer = query.toURL().openStream()) {
+            return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException notYet) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.stackctl.e2e;
+
+import io.stackctl.fixtures.engine.EngineOptions;
+import io.stackctl.fixtures.engine.TestEngine;
+import io.stackctl.fixtures.engine.TestImages;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Measures what an installed tool takes from its start to its end, for the commands that are called all day.
+ * {@code docs/benchmarks/run-startup} starts it; {@code docs/benchmarks.md} tells what came out.
+ */
+final class StartMeasurements {
+    private static final String STACK = """
+            services:
+              web: {image: %1$s, deploy: {replicas: 3}}
+              db: {image: %1$s}
+            """.formatted(TestImages.IDLE);
+
+    /** A shell's {@code times}: its own, then in the second line those of what it ran, in user and system mode. */
+    private static final Pattern TIMES = Pattern.compile("(\\d+)m([\\d.]+)s (\\d+)m([\\d.]+)s\\s*$");
+
+    private final Figures figures = new Figures();
+    private final Path folder;
+    private final Path installed;
+    private final int runs;
+
+    private StartMeasurements(Path folder, Path installed, int runs) {
+        this.folder = folder;
+        this.installed = installed;
+        this.runs = runs;
+    }
+
+    /** Arguments: the file for the results, the folder of an installed tree, and how often each command runs. */
+    public static void main(String[] arguments) throws Exception {
+        var folder = Files.createTempDirectory("start");
+        var measurements = new StartMeasurements(folder, Path.of(arguments[1]), Integer.parseInt(arguments[2]));
+        try (var engine = TestEngine.start(EngineOptions.plain());
+                var machine = Installation.founded(folder, engine.host())) {
+            var stack = Files.writeString(folder.resolve("stack.yml"), STACK).toString();
+            var deployed = machine.run("deploy", "-c", stack, "demo");
+            if (deployed.code() != 0) {
+                throw new IllegalStateException(deployed.all());
+            }
+            measurements.commands(machine.host(), stack);
+            measurements.firstRequest(stack);
+        }
+        measurements.figures.write(Path.of(arguments[0]));
+        System.exit(0);
+    }
+
+    private String tool() {
+        return installed.resolve("bin/stackctl").toString();
+    }
+
+    /** They take turns, so that a busy moment of the machine meets all of them. */
+    private void commands(String host, String stack) throws IOException, InterruptedException {
+        var commands = new LinkedHashMap<String, List<String>>();
+        commands.put(
+                "a Java that does nothing",
+                List.of(
+                        installed.resolve("runtime/bin/java").toString(),
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-version"));
+        for (var line : List.of("--version", "--help", "config -c " + stack, "ls", "ps demo", "services demo")) {
+            commands.put(
+                    "stackctl " + line.replace(stack, "FILE"),
+                    Stream.concat(Stream.of(tool()), Stream.of(line.split(" ", -1)))
+                            .toList());
+        }
+        commands.put("stackctl __complete -- ps d", List.of(tool(), "__complete", "--", "ps", "d"));
+        for (int run = 0; run <= runs; run++) {
+            for (var command : commands.entrySet()) {
+                // The first fills the machine's caches of files.
+                count(run > 0, command.getKey(), command.getValue(), Map.of("STACKCTL_HOST", host));
+            }
+        }
+    }
+
+    private void count(boolean counted, String name, List<String> command, Map<String, String> variables)
+            throws IOException, InterruptedException {
+        var shell = new ArrayList<>(List.of("/bin/sh", "-c", "\"$@\" >/dev/null 2>&1 && times", "sh"));
+        shell.addAll(command);
+        var builder = new ProcessBuilder(shell).redirectErrorStream(true);
+        builder.environment().putAll(variables);
+        long begin = System.nanoTime();
+        var process = builder.start();
+        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        int code = process.waitFor();
+        var took = Duration.ofNanos(System.nanoTime() - begin);
+        var times = TIMES.matcher(said);
+        if (code != 0 || !times.find()) {
+            throw new IllegalStateException(name + " ended with " + code + ": " + said);
+        }
+        if (counted) {
+            figures.add(name, took);
+            figures.add(
+                    name + ", processor",
+                    "ms",
+                    60_000.0 * (Integer.parseInt(times.group(1)) + Integer.parseInt(times.group(3)))
+                            + 1_000 * (Double.parseDouble(times.group(2)) + Double.parseDouble(times.group(4))));
+        }
+    }
+
+    /** What a deploy does by itself: read the files, then speak. The daemon here only listens. */
+    private void firstRequest(String stack) throws IOException, InterruptedException {
+        var socket = folder.resolve("listening.sock");
+        try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            server.bind(UnixDomainSocketAddress.of(socket));
+            for (int run = 0; run <= runs; run++) {
+                var builder = new ProcessBuilder(tool(), "deploy", "--detach", "-c", stack, "demo")
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+                builder.environment().put("STACKCTL_HOST", "unix://" + socket);
+                long begin = System.nanoTime();
+                var deploy = builder.start();
+                awaitRequest(server);
+                var took = Duration.ofNanos(System.nanoTime() - begin);
+                deploy.destroyForcibly().waitFor();
+                if (run > 0) {
+                    figures.add("stackctl deploy, to its first request", took);
+                }
+            }
+        }
+    }
+
+    /** The tool first looks whether anybody listens, and says nothing then. */
+    private static void awaitRequest(ServerSocketChannel server) throws IOException {
+        int heard = -1;
+        while (heard < 0) {
+            try (var connection = server.accept()) {
+                heard = connection.read(ByteBuffer.allocate(1));
+            }
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands that are called all day start soon, which is a matter of how much Java has to load. */
+class StartTest {
+    /** Whoever needs more looks first at what came in. */
+    private static final int CLASSES_OF_PS = 2500;
+
+    /** Each takes longer to load than the command runs. */
+    private static final List<String> TOO_SLOW = List.of(
+            "com.google.protobuf.Descriptors ", "io.netty.channel.epoll.Epoll ", "picocli.CommandLine$Interpreter ");
+
+    @Test
+    void aListOfTasksLoadsNoMoreClassesThanItDid(@TempDir Path folder) throws IOException, InterruptedException {
+        TrainedCaches.make();
+        var file = Files.writeString(folder.resolve("stack.yml"), "services: {web: {image: \"web:1\"}}\n");
+        try (var daemon = new LocalDaemon(folder, "m")) {
+            daemon.init();
+            daemon.good("deploy", "--detach", "--resolve-image", "never", "-c", file.toString(), "app");
+
+            var loaded = folder.resolve("loaded");
+            var output = folder.resolve("output");
+            // Without a cache, which holds classes that a command may need.
+            var command = new ProcessBuilder("../bin/stackctl", "ps", "app")
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile());
+            command.environment().put("STACKCTL_HOST", daemon.host());
+            command.environment().put("STACKCTL_JAVA_OPTIONS", "-XX:AOTMode=off -Xlog:class+load:file=" + loaded);
+            int code = command.start().waitFor();
+
+            assertThat(output).content().contains("app_web.1");
+            assertThat(code).isZero();
+            assertThat(Files.readAllLines(loaded))
+                    .hasSizeBetween(1_000, CLASSES_OF_PS)
+                    .noneMatch(line -> TOO_SLOW.stream().anyMatch(line::contains));
+        }
+    }
+}

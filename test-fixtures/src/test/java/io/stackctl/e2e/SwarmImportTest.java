@@ -1,0 +1,218 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.FreePorts;
+import io.stackctl.fixtures.engine.EngineOptions;
+import io.stackctl.fixtures.engine.TestEngine;
+import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.node.agent.Canary;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stacks move out of a real swarm into a cluster of ours on the same engine. */
+@Tag("e2e")
+class SwarmImportTest {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    @TempDir
+    private Path folder;
+
+    private TestEngine engine;
+    private Peer swarm;
+    private Installation machine;
+    private final HttpClient http =
+            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
+
+    @BeforeEach
+    void start() throws IOException {
+        // Swarm mode and live-restore exclude each other.
+        engine = TestEngine.start(EngineOptions.plain());
+        swarm = new Peer(engine);
+        machine = Installation.founded(folder, engine.host());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        machine.close();
+        swarm.close();
+        engine.close();
+    }
+
+    private void deployThere(String stack, String text) throws IOException {
+        var file = Files.writeString(folder.resolve(stack + "-old.yml"), text);
+        swarm.docker("stack", "deploy", "--resolve-image", "never", "-c", file.toString(), stack);
+    }
+
+    private String there(String service) throws IOException {
+        return swarm.docker("service", "ls", "--format", "{{.Replicas}}", "--filter", "name=" + service)
+                .strip();
+    }
+
+    private Installation.Ended importing(String... more) {
+        var command = new ArrayList<>(List.of(
+                "import",
+                "--from-swarm",
+                engine.host(),
+                "--output",
+                folder.resolve("out").toString()));
+        command.addAll(List.of(more));
+        return machine.ask(command.toArray(String[]::new));
+    }
+
+    private Optional<String> get(int port) {
+        try {
+            var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/"))
+                    .timeout(Duration.ofSeconds(2))
+                    .build();
+            return Optional.of(http.send(request, HttpResponse.BodyHandlers.ofString())
+                    .body()
+                    .strip());
+        } catch (IOException refused) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            throw new AssertionError("interrupted", e);
+        }
+    }
+
+    @Test
+    void aStackMovesWithItsPortItsVolumeItsConfigsAndItsSecrets() throws Exception {
+        int port = FreePorts.next();
+        var canary = Canary.random();
+        var secret = Files.write(folder.resolve("key"), canary.bytes());
+        Files.writeString(folder.resolve("page"), "hello\n");
+        deployThere("shop", """
+                version: "3.8"
+                services:
+                  web:
+                    image: %s
+                    ports: [{target: 80, published: %d, mode: host}]
+                  db:
+                    image: %s
+                    command: ["/bin/sh", "-c", "date +%%s >> /data/starts; cat /data/starts /page; md5sum < /run/secrets/key; exec sleep 1000000"]
+                    stop_grace_period: 1s
+                    volumes: ["data:/data"]
+                    secrets: [key]
+                    configs: [{source: page, target: /page}]
+                secrets: {key: {file: key}}
+                configs: {page: {file: page}}
+                volumes: {data: {}}
+                """.formatted(TestImages.ECHO, port, TestImages.BOX));
+        Files.delete(secret);
+        Await.until("the old one answers", LIMIT, () -> get(port).isPresent());
+        Await.until("the old one runs", LIMIT, () -> oldStarted("shop_db"));
+
+        var ours = new DockerTool(machine.data().resolveSibling("run").resolve("docker.sock"), folder);
+        assertThat(ours.good("network", "ls", "--format", "{{.Name}}").lines())
+                .as("networks of the old swarm are none of ours")
+                .contains("host")
+                .doesNotContain("shop_default");
+
+        var looked = importing();
+        assertThat(looked.code()).as(looked.all()).isZero();
+        assertThat(looked.output())
+                .contains("(not applied)", "+ service web", "+ service db", "+ secret key", "+ config page");
+        assertThat(folder.resolve("out/shop.yml")).content().contains("data", "external: true", "shop_key");
+        assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
+        assertThat(there("shop_web")).isEqualTo("1/1");
+
+        var taken = machine.firstSubnet();
+        swarm.docker("network", "create", "--driver", "overlay", "--subnet", taken, "other");
+        // It looks at the machine's networks when it starts.
+        machine.killDaemon();
+        machine.restartDaemon();
+        machine.awaitDaemon();
+
+        var moved = importing("--deploy", "shop");
+        assertThat(moved.code()).as(moved.all()).isZero();
+        assertThat(machine.ask("network", "inspect", "shop_default", "--format", "{{json .IPAM.Config}}")
+                        .output())
+                .as("the engine has no second network with the same addresses")
+                .contains("\"Subnet\"")
+                .doesNotContain(taken);
+        assertThat(there("shop_web")).isEqualTo("0/0");
+        Await.until("the new one answers", LIMIT, () -> get(port).isPresent());
+        Await.until(
+                "the new one has the volume, the config and the secret",
+                LIMIT,
+                () -> machine.ask("logs", "shop_db").output().contains(canary.md5()));
+        var lines = machine.ask("logs", "shop_db").output().lines().toList();
+        assertThat(lines).as("two starts, the page and the digest").hasSize(4);
+        assertThat(lines).anyMatch(line -> line.endsWith("hello"));
+        var file = folder.resolve("out/shop.yml").toString();
+        var diff = machine.ask("diff", "--exit-code", "--resolve-image", "never", "-c", file, "shop");
+        assertThat(diff.code()).as(diff.all()).isZero();
+        canary.assertAbsentFrom(folder.resolve("out"));
+        canary.assertAbsentFrom(machine.data());
+        canary.assertAbsentFrom(machine.daemonLog());
+        Await.until("the old swarm has removed the task that read the secrets", LIMIT, this::readerIsGone);
+        canary.assertAbsentFrom(engine.dataRoot());
+        canary.assertAbsentFromProcesses();
+        assertThat(swarm.docker("service", "ls", "--format", "{{.Name}}")).doesNotContain("stackctl-import");
+
+        var again = importing("--deploy");
+        assertThat(again.code()).as(again.all()).isZero();
+        assertThat(again.errors()).contains("shop: has moved already");
+
+        var back = importing("--back", "shop");
+        assertThat(back.code()).as(back.all()).isZero();
+        assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
+        Await.until("the old one answers again", LIMIT, () -> get(port).isPresent());
+    }
+
+    private boolean readerIsGone() {
+        return engine.client()
+                .listContainersCmd()
+                .withShowAll(true)
+                .withNameFilter(List.of("stackctl-import"))
+                .exec()
+                .isEmpty();
+    }
+
+    private boolean oldStarted(String service) {
+        try {
+            return there(service).equals("1/1");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void aStackThatFailsHereRunsThereAgain() throws Exception {
+        deployThere("once", """
+                version: "3.8"
+                services:
+                  job:
+                    image: %s
+                    command: ["/bin/sh", "-c", "[ ! -e /data/there ] && touch /data/there && exec sleep 1000000"]
+                    stop_grace_period: 1s
+                    volumes: ["data:/data"]
+                    deploy: {restart_policy: {condition: none}}
+                volumes: {data: {}}
+                """.formatted(TestImages.BOX));
+        Await.until("the old one runs", LIMIT, () -> oldStarted("once_job"));
+
+        var failed = importing("--deploy");
+
+        assertThat(failed.code()).as(failed.all()).isEqualTo(4);
+        assertThat(failed.errors()).contains("once: going back to the old one");
+        assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
+        assertThat(there("once_job")).endsWith("/1");
+    }
+}

@@ -1,0 +1,80 @@
+package io.stackctl.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterSettings;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Serving;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.Transaction;
+import io.stackctl.fixtures.RandomRecords;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** What must not enter the log is found before it does. */
+class TransactionDryRunTest {
+    private final Task task = ofFormatOne(RandomRecords.full(new Random(1)).next(Task.class));
+
+    private static Task ofFormatOne(Task task) {
+        return new Task(
+                task.key(),
+                task.version(),
+                task.slot(),
+                task.node(),
+                task.desired(),
+                task.status(),
+                Serving.PENDING,
+                task.born(),
+                task.createdAt(),
+                task.after(),
+                task.notBefore(),
+                task.attempts(),
+                task.addresses(),
+                task.waiting());
+    }
+
+    private TransactionDryRun rehearse(int format, List<String> warnings) {
+        var state = ClusterState.EMPTY;
+        state = state.with(new Change.PutSettings(state.settings().withFormat(format)));
+        var put = new Change.PutTask(task.reporting(task.status().warning(warnings)));
+        return TransactionDryRun.of(state, new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(put)));
+    }
+
+    @Test
+    void aFieldThatNotEveryManagerReadsIsRefusedWithTheRemedy() {
+        assertThat(rehearse(1, List.of("no memory controller")))
+                .isInstanceOfSatisfying(
+                        TransactionDryRun.Failed.class,
+                        failed -> assertThat(failed.outcome().toString())
+                                .contains("Status.warnings", "upgrade the daemons of all managers first"));
+        assertThat(rehearse(1, List.of())).isInstanceOf(TransactionDryRun.Passed.class);
+        assertThat(rehearse(2, List.of("no memory controller"))).isInstanceOf(TransactionDryRun.Passed.class);
+    }
+
+    /** One manager founds a cluster, and reads what it writes itself. */
+    @Test
+    void aNewClusterBeginsWithTheNewestFormat() {
+        var founded = new ClusterSettings(
+                        Optional.of(new ClusterId("c1")),
+                        LogFormat.HIGHEST,
+                        5,
+                        List.of(),
+                        24,
+                        Optional.empty(),
+                        Duration.ofSeconds(5),
+                        Optional.empty())
+                .withDataPathPort(7789);
+        var put = new Change.PutSettings(founded);
+        var state = ClusterState.EMPTY;
+
+        assertThat(TransactionDryRun.of(
+                        state, new Transaction(state.revision(), Instant.EPOCH, "found", List.of(), List.of(put))))
+                .isInstanceOf(TransactionDryRun.Passed.class);
+    }
+}

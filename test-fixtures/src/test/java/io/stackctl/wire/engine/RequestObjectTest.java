@@ -1,0 +1,28 @@
+package io.stackctl.wire.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** Reads what clients send, and not only what they should. */
+class RequestObjectTest {
+    /** The SDK for Python says {@code replicated}. */
+    @Test
+    void aFieldMayBeginWithASmallLetter() throws Exception {
+        var mode = JsonNodeFactory.instance.objectNode();
+        mode.putObject("replicated").put("Replicas", 2);
+        assertThat(new RequestObject("Mode", mode).part("Replicated").count("Replicas")).isEqualTo(2);
+    }
+
+    @Test
+    void theDocumentedNameWinsAndLabelsStayAsTheyAre() throws Exception {
+        var spec = JsonNodeFactory.instance.objectNode();
+        spec.put("name", "other").put("Name", "web");
+        spec.putObject("Labels").put("traefik.enable", "true");
+        var part = new RequestObject("ServiceSpec", spec);
+        assertThat(part.text("Name")).isEqualTo("web");
+        assertThat(part.pairs("Labels")).containsExactly(Map.entry("traefik.enable", "true"));
+    }
+}
