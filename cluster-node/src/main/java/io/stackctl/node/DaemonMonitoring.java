@@ -1,8 +1,8 @@
 package io.stackctl.node;
 
 import io.stackctl.node.member.NodeConfig;
-import io.stackctl.node.metrics.MetricsSource;
 import io.stackctl.node.metrics.MetricsServer;
+import io.stackctl.node.metrics.MetricsSource;
 import io.stackctl.node.net.EventLoops;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,8 @@ final class DaemonMonitoring implements AutoCloseable {
     }
 
     static DaemonMonitoring start(NodeConfig config, EventLoops loops, MetricsSource daemon) {
-        return new DaemonMonitoring(loops, daemon, config.metrics().map(address -> MetricsServer.start(address, daemon)));
+        return new DaemonMonitoring(
+                loops, daemon, config.metrics().map(address -> MetricsServer.start(address, daemon)));
     }
 
     /**

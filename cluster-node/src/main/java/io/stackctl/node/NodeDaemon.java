@@ -22,10 +22,10 @@ import io.stackctl.node.member.LeaveWarning;
 import io.stackctl.node.member.LockedNode;
 import io.stackctl.node.member.Membership;
 import io.stackctl.node.member.MembershipChanges;
+import io.stackctl.node.member.MembershipReplies;
 import io.stackctl.node.member.NodeConfig;
 import io.stackctl.node.member.NodeIdentity;
 import io.stackctl.node.member.NodeMove;
-import io.stackctl.node.member.MembershipReplies;
 import io.stackctl.node.member.SwitchedServices;
 import io.stackctl.node.net.EventLoops;
 import io.stackctl.node.store.DataKeys;
@@ -142,7 +142,8 @@ public final class NodeDaemon implements DaemonService.Membership, AutoCloseable
     private void lock(NodeIdentity identity) throws StoreException {
         locked = Optional.of(LockedNode.of(config, engines, identity));
         services.lock();
-        LOG.warn("this manager is locked and will not start any tasks; run stackctl swarm unlock and enter the " + "unlock key");
+        LOG.warn("this manager is locked and will not start any tasks; run stackctl swarm unlock and enter the "
+                + "unlock key");
     }
 
     @Override

@@ -34,7 +34,9 @@ final class SocketLock implements AutoCloseable {
                     path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             if (file.tryLock() == null) {
                 file.close();
-                throw new StoreException("another stackctl daemon (process " + Files.readString(path).strip() + ") is already using " + socket + "; stop it, or choose a different --run-dir");
+                throw new StoreException("another stackctl daemon (process "
+                        + Files.readString(path).strip() + ") is already using " + socket
+                        + "; stop it, or choose a different --run-dir");
             }
             var process = Long.toString(ProcessHandle.current().pid());
             file.truncate(0);

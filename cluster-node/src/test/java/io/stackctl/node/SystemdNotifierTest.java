@@ -58,7 +58,8 @@ class SystemdNotifierTest {
     @Test
     void theSupervisorHearsThatTheDaemonIsUpAndLives() throws InterruptedException {
         var environment = Map.of("NOTIFY_SOCKET", socket, "WATCHDOG_USEC", "30000");
-        try (var supervisor = SystemdNotifier.told(environment, loops, () -> true).orElseThrow()) {
+        try (var supervisor =
+                SystemdNotifier.told(environment, loops, () -> true).orElseThrow()) {
             assertThat(supervisor).isNotNull();
             assertThat(next()).isEqualTo("READY=1");
             assertThat(next()).isEqualTo("WATCHDOG=1");

@@ -62,7 +62,8 @@ final class AwaitedServices {
             diagnostics.add(Diagnostic.at(
                             name.span(),
                             Code.AWAITED_SERVICE_RESTARTS,
-                            "another service waits for `" + name.name() + "` to complete, but its restart policy restarts it after each success")
+                            "another service waits for `" + name.name()
+                                    + "` to complete, but its restart policy restarts it after each success")
                     .withLabel("use `on-failure`, or remove the restart policy"));
         }
         return service;

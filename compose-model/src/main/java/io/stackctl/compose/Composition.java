@@ -73,7 +73,8 @@ final class Composition {
             List<String> within = new ArrayList<>(including);
             within.add(path);
             Yaml.Mapping extended = new ExtendsResolver(this, merger, environment, diagnostics).resolve(part.get());
-            Yaml.Mapping whole = new IncludeResolver(this, environment, files, diagnostics).add(extended, part.get(), within);
+            Yaml.Mapping whole =
+                    new IncludeResolver(this, environment, files, diagnostics).add(extended, part.get(), within);
             MergeTags tags = tags(part.get());
             merged = Optional.of(merged.map(earlier -> merger.merge(tags.earlier(earlier), whole))
                     .orElse(whole));

@@ -73,7 +73,10 @@ final class CrossCheck {
         String text = pool.subnet().value();
         Optional<Ipv6Subnet> subnet = Ipv6Subnet.parse(text);
         if (subnet.isEmpty()) {
-            refuse(pool.subnet(), "`" + text + "` is not a valid IPv6 subnet", "use CIDR notation, such as `fd00:1:2:3::/64`");
+            refuse(
+                    pool.subnet(),
+                    "`" + text + "` is not a valid IPv6 subnet",
+                    "use CIDR notation, such as `fd00:1:2:3::/64`");
         } else if (!network.ipv6()) {
             refuse(
                     pool.subnet(),
@@ -83,7 +86,8 @@ final class CrossCheck {
             refuse(
                     pool.subnet(),
                     "subnet `" + text + "` is too small",
-                    "each IPv6 address embeds the container's IPv4 address; use a prefix length of " + Ipv6Subnet.LONGEST + " or less");
+                    "each IPv6 address embeds the container's IPv4 address; use a prefix length of "
+                            + Ipv6Subnet.LONGEST + " or less");
         }
         Stream.of(pool.gateway(), pool.range())
                 .flatMap(Optional::stream)
@@ -102,15 +106,17 @@ final class CrossCheck {
         pool.gateway()
                 .filter(gateway -> Ipv4Address.parse(gateway.value()).isEmpty())
                 .ifPresent(gateway -> diagnostics.add(Diagnostic.at(
-                                gateway.span(), Code.INVALID_SUBNET, "`" + gateway.value() + "` is not a valid IPv4 address")
+                                gateway.span(),
+                                Code.INVALID_SUBNET,
+                                "`" + gateway.value() + "` is not a valid IPv4 address")
                         .withLabel("use an address in the subnet")));
     }
 
     private void subnet(Located<String> subnet) {
         if (Subnet.parse(subnet.value()).isEmpty()) {
-            diagnostics.add(
-                    Diagnostic.at(subnet.span(), Code.INVALID_SUBNET, "`" + subnet.value() + "` is not a valid IPv4 subnet")
-                            .withLabel("use CIDR notation, such as `10.1.0.0/24`"));
+            diagnostics.add(Diagnostic.at(
+                            subnet.span(), Code.INVALID_SUBNET, "`" + subnet.value() + "` is not a valid IPv4 subnet")
+                    .withLabel("use CIDR notation, such as `10.1.0.0/24`"));
         }
     }
 
@@ -118,9 +124,9 @@ final class CrossCheck {
         for (FileObject object : objects.values()) {
             object.driver()
                     .filter(_ -> reading == Reading.OURS)
-                    .ifPresent(driver -> diagnostics.add(Diagnostic.at(
-                                    driver.span(), Code.FORBIDDEN_KEY, kind + " drivers are not supported")
-                            .withLabel("use `file`, or `external: true`")));
+                    .ifPresent(driver -> diagnostics.add(
+                            Diagnostic.at(driver.span(), Code.FORBIDDEN_KEY, kind + " drivers are not supported")
+                                    .withLabel("use `file`, or `external: true`")));
             if (!object.external()) {
                 driver(object);
                 object.variable()
@@ -138,7 +144,8 @@ final class CrossCheck {
         diagnostics.add(Diagnostic.at(
                         variable.span(),
                         Code.REQUIRED_VARIABLE,
-                        "variable `" + variable.value() + "`, which provides the content of " + kind + " `" + object.key() + "`, is not set")
+                        "variable `" + variable.value() + "`, which provides the content of " + kind + " `"
+                                + object.key() + "`, is not set")
                 .withLabel("set it in the environment of this command"));
     }
 
@@ -157,7 +164,9 @@ final class CrossCheck {
                     .ifPresent(mistake -> diagnostics.add(Diagnostic.at(
                                     place,
                                     Code.INVALID_VALUE,
-                                    kind + " `" + object.key() + "` is not a valid template: line " + mistake.line() + ": " + (kind.equals("secret") ? mistake.reasonOfSecret() : mistake.reason()))
+                                    kind + " `" + object.key() + "` is not a valid template: line " + mistake.line()
+                                            + ": "
+                                            + (kind.equals("secret") ? mistake.reasonOfSecret() : mistake.reason()))
                             .withLabel("fix the template, or remove `template_driver`")));
         }
     }

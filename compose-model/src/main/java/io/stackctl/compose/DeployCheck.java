@@ -153,7 +153,10 @@ final class DeployCheck {
         rollout.maxFailureRatio()
                 .filter(ratio -> reading == Reading.OURS && (ratio.value() < 0 || ratio.value() > 1))
                 .ifPresent(ratio -> report(
-                        ratio.span(), Code.INVALID_NUMBER, "`max_failure_ratio` must be between 0 and 1", "0.1 means 10%"));
+                        ratio.span(),
+                        Code.INVALID_NUMBER,
+                        "`max_failure_ratio` must be between 0 and 1",
+                        "0.1 means 10%"));
     }
 
     private void resources(Deploy.Resources resources) {
@@ -175,7 +178,10 @@ final class DeployCheck {
                 .memory()
                 .filter(memory -> reading == Reading.OURS && memory.value() < LEAST_MEMORY)
                 .ifPresent(memory -> report(
-                        memory.span(), Code.INVALID_RESOURCES, "`memory` must be at least 4 MiB", "increase the value"));
+                        memory.span(),
+                        Code.INVALID_RESOURCES,
+                        "`memory` must be at least 4 MiB",
+                        "increase the value"));
     }
 
     private void constraint(Located<String> constraint) {

@@ -105,10 +105,7 @@ final class DotEnv {
         boolean alone = at == text.length() || text.charAt(at) == '\n';
         boolean named = !name.isEmpty() && name.chars().noneMatch(c -> isBlank((char) c));
         if (!named || !(alone || text.charAt(at) == '=' || text.charAt(at) == ':')) {
-            mistake(
-                    started,
-                    "this line does not start with a variable name",
-                    "write NAME=value, or quote the value");
+            mistake(started, "this line does not start with a variable name", "write NAME=value, or quote the value");
             toLineEnd();
             return;
         }
@@ -222,7 +219,10 @@ final class DotEnv {
             }
             case Template.Missing missing -> {
                 String reason = missing.message().isEmpty() ? "" : ": " + missing.message();
-                mistake(started, "required variable `" + missing.name() + "` has no value" + reason, "set the variable");
+                mistake(
+                        started,
+                        "required variable `" + missing.name() + "` has no value" + reason,
+                        "set the variable");
                 yield Optional.empty();
             }
         };

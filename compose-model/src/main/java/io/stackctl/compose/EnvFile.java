@@ -69,7 +69,9 @@ public final class EnvFile {
                 boolean printable = sign >= 0 && name.matches("(export\\s+)?[\\w.-]+\\s*");
                 return new Invalid(
                         i + 1,
-                        printable ? "the variable name `" + name + "` contains whitespace" : "the line is not in `NAME=value` format");
+                        printable
+                                ? "the variable name `" + name + "` contains whitespace"
+                                : "the line is not in `NAME=value` format");
             }
             parsed.add(new Line(name, sign < 0 ? Optional.empty() : Optional.of(content.substring(sign + 1)), i + 1));
         }

@@ -66,7 +66,8 @@ final class EnvFileComparison {
                 place,
                 Code.ENV_FILE_DIFFERENCE,
                 at + "docker compose reads a different value for `" + name + "`: " + reason(line.name(), value),
-                "write `- path: ...` to read it as docker compose does, or also add `format: raw` to keep the " + "literal value");
+                "write `- path: ...` to read it as docker compose does, or also add `format: raw` to keep the "
+                        + "literal value");
     }
 
     private static String reason(String name, String value) {

@@ -24,7 +24,8 @@ final class ExtendsResolver {
     private final Diagnostics.Collector diagnostics;
     private final Map<String, Optional<Composition.Part>> parts = new HashMap<>();
 
-    ExtendsResolver(Composition composition, Merger merger, Environment environment, Diagnostics.Collector diagnostics) {
+    ExtendsResolver(
+            Composition composition, Merger merger, Environment environment, Diagnostics.Collector diagnostics) {
         this.composition = composition;
         this.merger = merger;
         this.environment = environment;
@@ -98,7 +99,8 @@ final class ExtendsResolver {
                             Code.UNDEFINED_REFERENCE,
                             "cannot extend undefined service `" + target.service() + "`")
                     .withLabel(Suggestion.didYouMean(target.service(), names)
-                            .orElse("define it in `" + part.file().root().span().source().name() + "`")));
+                            .orElse("define it in `"
+                                    + part.file().root().span().source().name() + "`")));
             return Optional.empty();
         }
         return service(part, target.service(), road);

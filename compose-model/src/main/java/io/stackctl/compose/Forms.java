@@ -41,7 +41,8 @@ final class Forms {
         return whole(value, context)
                 .filter(number -> {
                     if (number.signum() < 0) {
-                        context.refuse(value.span(), Code.INVALID_NUMBER, "the value must not be negative", "use 0 or more");
+                        context.refuse(
+                                value.span(), Code.INVALID_NUMBER, "the value must not be negative", "use 0 or more");
                     }
                     return number.signum() >= 0;
                 })
@@ -85,7 +86,8 @@ final class Forms {
         String text = given(value);
         OptionalLong bytes = context.reading() == Reading.PEER ? Sizes.parseAsPeer(text) : Sizes.parse(text);
         if (bytes.isEmpty()) {
-            return context.refuse(value.span(), Code.INVALID_SIZE, "invalid size", "for example, `64M`, `1.5G` or `4096`");
+            return context.refuse(
+                    value.span(), Code.INVALID_SIZE, "invalid size", "for example, `64M`, `1.5G` or `4096`");
         }
         return bytes.getAsLong() == 0
                 ? Optional.empty()
@@ -131,7 +133,10 @@ final class Forms {
         Optional<List<String>> words = ShellWords.split(given(scalar));
         if (words.isEmpty()) {
             return context.refuse(
-                    value.span(), Code.INVALID_COMMAND, "this command has an unclosed quote or a trailing `\\`", "here");
+                    value.span(),
+                    Code.INVALID_COMMAND,
+                    "this command has an unclosed quote or a trailing `\\`",
+                    "here");
         }
         List<Yaml> texts = new ArrayList<>();
         words.get().forEach(word -> texts.add(Yaml.Scalar.text(word, value.span())));
@@ -195,7 +200,8 @@ final class Forms {
             if (form != null) {
                 form.apply(entry.value(), context).ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)));
             } else if (!key.startsWith("x-")) {
-                context.warn(entry.key().span(), Code.IGNORED_KEY, "`" + key + "` is not supported here", "it is ignored");
+                context.warn(
+                        entry.key().span(), Code.IGNORED_KEY, "`" + key + "` is not supported here", "it is ignored");
             }
         });
         return Yaml.Mapping.of(entries, mapping.span());
@@ -228,7 +234,11 @@ final class Forms {
                 Optional.<BigInteger>empty();
         };
         if (number.isPresent() && number.get().abs().compareTo(LARGEST) > 0) {
-            context.refuse(value.span(), Code.INVALID_NUMBER, "this number is too large", "it must fit in a signed 64-bit integer");
+            context.refuse(
+                    value.span(),
+                    Code.INVALID_NUMBER,
+                    "this number is too large",
+                    "it must fit in a signed 64-bit integer");
             return Optional.empty();
         }
         return number;

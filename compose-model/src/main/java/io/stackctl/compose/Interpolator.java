@@ -82,7 +82,10 @@ final class Interpolator {
 
     private static Diagnostic malformed(String text, Span span) {
         return Diagnostic.at(span, Code.INVALID_VARIABLE, "invalid variable reference after `$`")
-                .withLabel(text.length() == 1 ? "write `$$` for a literal dollar sign" : "write `$$` for a literal dollar sign, or `${NAME}` for a variable");
+                .withLabel(
+                        text.length() == 1
+                                ? "write `$$` for a literal dollar sign"
+                                : "write `$$` for a literal dollar sign, or `${NAME}` for a variable");
     }
 
     private Diagnostic missing(Template.Missing missing, Span span) {
@@ -127,7 +130,8 @@ final class Interpolator {
                 diagnostics.add(Diagnostic.at(
                                 place.part(use.at(), use.length()),
                                 Code.MISREAD_OPERATOR,
-                                "the variable name is parsed as `" + use.name() + "`, because `-` takes precedence over the operator before it")
+                                "the variable name is parsed as `" + use.name()
+                                        + "`, because `-` takes precedence over the operator before it")
                         .withLabel("remove the `-` from the text"));
             case NESTED ->
                 diagnostics.add(Diagnostic.at(

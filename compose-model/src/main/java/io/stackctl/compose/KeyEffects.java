@@ -110,9 +110,13 @@ final class KeyEffects {
                 && reader.has("network_mode")
                 && reader.has("ports")
                 && AccessBinder.bind(reader).networkMode().isPresent()) {
-            diagnostics.add(Diagnostic.at(
-                            reader.keySpan("ports"), Code.IGNORED_KEY, "`ports` has no effect with `network_mode`")
-                    .withLabel("with `host`, the process listens directly on the host's ports; with `none`, it has no network"));
+            diagnostics.add(
+                    Diagnostic.at(
+                                    reader.keySpan("ports"),
+                                    Code.IGNORED_KEY,
+                                    "`ports` has no effect with `network_mode`")
+                            .withLabel(
+                                    "with `host`, the process listens directly on the host's ports; with `none`, it has no network"));
         }
     }
 

@@ -69,7 +69,9 @@ enum KeyedList {
                 diagnostics.add(Diagnostic.at(
                                 lost.span(),
                                 Code.COLLAPSED_ENTRY,
-                                "this `" + attribute + "` entry is dropped: when several files define a service, only the last entry with the same `" + keyName + "` is kept")
+                                "this `" + attribute
+                                        + "` entry is dropped: when several files define a service, only the last entry with the same `"
+                                        + keyName + "` is kept")
                         .withRelated(item.span(), "replaced by this entry"));
             }
         }

@@ -47,7 +47,11 @@ final class ObjectMerger {
                 .filter(entry -> MAKING.contains(entry.key().name()))
                 .findFirst();
         if (making.isPresent()) {
-            warn(ValueReader.of(base).keySpan("external"), "external", making.get(), "this key means that the stack creates `" + key + "`");
+            warn(
+                    ValueReader.of(base).keySpan("external"),
+                    "external",
+                    making.get(),
+                    "this key means that the stack creates `" + key + "`");
             return over;
         }
         return (Yaml.Mapping) Merger.deep(base, section.equals("volumes") ? withoutLabels(key, base, over) : over);

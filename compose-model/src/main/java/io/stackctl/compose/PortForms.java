@@ -55,7 +55,11 @@ final class PortForms {
 
     private static List<Yaml> shortForm(Yaml.Scalar scalar, Context context) {
         if (scalar.value() instanceof ScalarValue.Real) {
-            context.refuse(scalar.span(), Code.INVALID_PORT, "a port must be an integer", "use an integer, or a quoted string such as \"8080:80\"");
+            context.refuse(
+                    scalar.span(),
+                    Code.INVALID_PORT,
+                    "a port must be an integer",
+                    "use an integer, or a quoted string such as \"8080:80\"");
             return List.of();
         }
         if (!(PortSyntax.parse(scalar.value().print()) instanceof PortSyntax.Parsed(var ports))) {
@@ -71,7 +75,10 @@ final class PortForms {
         }
         if (!text.matches("[0-9]{1,5}")) {
             return context.refuse(
-                    value.span(), Code.INVALID_PORT, "`" + text + "` is not a valid port", "for a range, use the short syntax `published:target`");
+                    value.span(),
+                    Code.INVALID_PORT,
+                    "`" + text + "` is not a valid port",
+                    "for a range, use the short syntax `published:target`");
         }
         return Optional.of(Integer.parseInt(text))
                 .filter(number -> number != 0)

@@ -53,7 +53,10 @@ final class ScheduleForm {
             }
             case Yaml.Sequence list ->
                 context.refuse(
-                        list.span(), Code.INVALID_VALUE, "`" + KEY + "` must be a cron expression or a mapping", "for example, `0 3 * * *`");
+                        list.span(),
+                        Code.INVALID_VALUE,
+                        "`" + KEY + "` must be a cron expression or a mapping",
+                        "for example, `0 3 * * *`");
         };
     }
 

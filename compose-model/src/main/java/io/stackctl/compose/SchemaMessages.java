@@ -113,7 +113,9 @@ final class SchemaMessages {
                 if (schema.format(error.getSchemaLocation()).equals("duration")) {
                     yield Optional.of("write it with a unit: `" + source(scalar) + "s`");
                 }
-                yield types.contains(" a string ") ? Optional.of("quote it: \"" + source(scalar) + "\"") : Optional.empty();
+                yield types.contains(" a string ")
+                        ? Optional.of("quote it: \"" + source(scalar) + "\"")
+                        : Optional.empty();
             }
             case ScalarValue.Text(var text) ->
                 (types.contains("number") && text.matches("-?[0-9]+")) || (types.contains("true") && isBoolean(text))
@@ -143,7 +145,8 @@ final class SchemaMessages {
             for (Yaml item : sequence.items()) {
                 Span earlier = seen.putIfAbsent(JsonView.of(item), item.span());
                 if (earlier != null) {
-                    return Diagnostic.at(item.span(), Code.DUPLICATE_ITEM, "`" + name(path) + "` contains this value twice")
+                    return Diagnostic.at(
+                                    item.span(), Code.DUPLICATE_ITEM, "`" + name(path) + "` contains this value twice")
                             .withRelated(earlier, "first listed here");
                 }
             }

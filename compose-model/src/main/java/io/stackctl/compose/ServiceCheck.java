@@ -110,7 +110,11 @@ final class ServiceCheck {
             report(mount.span(), Code.INVALID_VOLUME, "this mount has no target", "add `target: /path`");
         }
         if (type.equals("tmpfs") && mount.source().isPresent()) {
-            report(mount.source().get().span(), Code.INVALID_VOLUME, "a tmpfs mount cannot have a source", "remove `source`");
+            report(
+                    mount.source().get().span(),
+                    Code.INVALID_VOLUME,
+                    "a tmpfs mount cannot have a source",
+                    "remove `source`");
         }
         if (type.equals("npipe") && mount.source().isEmpty()) {
             report(mount.span(), Code.INVALID_VOLUME, "a named pipe needs a source", "add `source:`");
@@ -180,7 +184,11 @@ final class ServiceCheck {
         long target = port.target().orElse(0L);
         long published = port.published().orElse(0L);
         if (target < 1 || target > 65_535 || published < 0 || published > 65_535) {
-            report(port.span(), Code.INVALID_PORT, "a port must be between 1 and 65535", "`target` is the container port");
+            report(
+                    port.span(),
+                    Code.INVALID_PORT,
+                    "a port must be between 1 and 65535",
+                    "`target` is the container port");
         }
     }
 

@@ -176,7 +176,8 @@ final class ContainerExport {
                 one.put("type", "bind").put("source", bind.source());
                 bind.propagation().ifPresent(how -> one.putObject("bind").put("propagation", how));
                 if (bind.createSource()) {
-                    warn.accept("the option to create " + bind.source() + " is omitted because a docker stack file cannot express it");
+                    warn.accept("the option to create " + bind.source()
+                            + " is omitted because a docker stack file cannot express it");
                 }
             }
             case MountSpec.Volume volume -> {

@@ -19,10 +19,13 @@ public final class RequestOmissions {
         for (ServiceSpec spec : stack.services()) {
             List<String> keys = keys(spec);
             if (!keys.isEmpty()) {
-                lines.add("the request for " + spec.name() + " omits " + String.join(", ", keys) + "; stackctl deploy applies them");
+                lines.add("the request for " + spec.name() + " omits " + String.join(", ", keys)
+                        + "; stackctl deploy applies them");
             }
             if (spec.ports().stream().anyMatch(port -> port.hostAddress().isPresent())) {
-                lines.add("the request for " + spec.name() + " has a port with HostIP, which only stackctl supports; Docker publishes it on every address");
+                lines.add(
+                        "the request for " + spec.name()
+                                + " has a port with HostIP, which only stackctl supports; Docker publishes it on every address");
             }
         }
         return lines;

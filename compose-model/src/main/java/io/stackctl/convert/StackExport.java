@@ -172,7 +172,8 @@ public final class StackExport {
         var body = JsonNodeFactory.instance.objectNode();
         if (!volume.labels().containsKey(Namespace.LABEL)) {
             if (!volume.labels().isEmpty() || volume.driver().isPresent()) {
-                warnings.add("volume " + name + ": its labels and driver are omitted because it does not belong to the stack");
+                warnings.add("volume " + name
+                        + ": its labels and driver are omitted because it does not belong to the stack");
             }
             return body.put("external", true).put("name", name);
         }

@@ -104,8 +104,7 @@ class EditorSchemaTest {
                 JsonMapper.shared().readTree(SCHEMAS.resolve("compose-v3.json").toFile());
         clean(schema);
         schema.put("$id", "https://stackctl.io/schemas/compose/stack.schema.json");
-        schema.put(
-                "title", "stackctl compose file: versions 3.0 to 3.13 and the Compose Specification");
+        schema.put("title", "stackctl compose file: versions 3.0 to 3.13 and the Compose Specification");
         Map<String, String> notes = notes();
         describe("file", schema, notes);
         schema.get("$defs").properties().forEach(section -> describe(section.getKey(), section.getValue(), notes));

@@ -10,7 +10,8 @@ public record CanarySize(int amount, boolean percent) {
 
     public CanarySize {
         if (amount < 1 || (percent && amount > ALL)) {
-            throw new IllegalArgumentException("canary size must be at least 1 task, or between 1% and 100%: " + amount);
+            throw new IllegalArgumentException(
+                    "canary size must be at least 1 task, or between 1% and 100%: " + amount);
         }
     }
 

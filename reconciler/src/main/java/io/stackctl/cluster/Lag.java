@@ -36,12 +36,11 @@ public enum Lag {
     public static String explain(Node node) {
         var lag = of(node);
         var cause = node.description().syncError();
-        var text =
-                switch (lag) {
-                    case NONE -> "";
-                    case BEHIND -> OUT_OF_SYNC + "; the node gets no new tasks";
-                    case AWAITED -> OUT_OF_SYNC + "; deploys wait for it";
-                };
+        var text = switch (lag) {
+            case NONE -> "";
+            case BEHIND -> OUT_OF_SYNC + "; the node gets no new tasks";
+            case AWAITED -> OUT_OF_SYNC + "; deploys wait for it";
+        };
         return lag == NONE || cause.isEmpty() ? text : text + "; cause: " + cause;
     }
 

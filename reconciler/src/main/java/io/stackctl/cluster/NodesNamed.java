@@ -34,7 +34,9 @@ public record NodesNamed(String name, List<Node> all) {
     public Optional<String> ambiguity() {
         return all.size() < 2
                 ? Optional.empty()
-                : Optional.of("node " + name + " is ambiguous (" + all.size() + " matches found): " + all.stream().map(NodesNamed::words).collect(Collectors.joining(", ")) + "; specify the node by its ID");
+                : Optional.of("node " + name + " is ambiguous (" + all.size() + " matches found): "
+                        + all.stream().map(NodesNamed::words).collect(Collectors.joining(", "))
+                        + "; specify the node by its ID");
     }
 
     private static String words(Node node) {

@@ -47,7 +47,11 @@ final class StackEvents {
     }
 
     private static String deployed(StackRevision revision) {
-        return "revision " + revision.number() + revision.restores().map(older -> ", rollback to " + older).orElse("") + (revision.author().isEmpty() ? "" : ", by " + revision.author()) + revision.gitRevision().map(commit -> ", git " + commit).orElse("") + (revision.message().isEmpty() ? "" : ": " + revision.message());
+        return "revision " + revision.number()
+                + revision.restores().map(older -> ", rollback to " + older).orElse("")
+                + (revision.author().isEmpty() ? "" : ", by " + revision.author())
+                + revision.gitRevision().map(commit -> ", git " + commit).orElse("")
+                + (revision.message().isEmpty() ? "" : ": " + revision.message());
     }
 
     private static void tell(ClusterEvents events, Stack stack, String action, String message) {

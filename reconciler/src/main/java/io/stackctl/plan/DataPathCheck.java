@@ -64,7 +64,9 @@ public final class DataPathCheck {
     /** Checks that the two ports differ. {@code wireguardPort} is 0 for the default, which never conflicts. */
     public static Optional<String> ofPorts(int dataPathPort, int wireguardPort) {
         return dataPathPort == wireguardPort
-                ? Optional.of("UDP port " + dataPathPort + " cannot carry both encrypted and unencrypted overlay traffic: specify different ports for " + "--data-path-port and --wireguard-port")
+                ? Optional.of("UDP port " + dataPathPort
+                        + " cannot carry both encrypted and unencrypted overlay traffic: specify different ports for "
+                        + "--data-path-port and --wireguard-port")
                 : Optional.empty();
     }
 
@@ -74,8 +76,8 @@ public final class DataPathCheck {
             return Optional.of("range " + range + " must have a prefix length between " + LARGEST + " and " + SMALLEST);
         }
         return first == 0 || first == LOOPBACK || first >= MULTICAST
-                ? Optional.of(
-                        "range " + range + " cannot be used for node addresses: use a subnet of 198.18.0.0/15 or of a private range")
+                ? Optional.of("range " + range
+                        + " cannot be used for node addresses: use a subnet of 198.18.0.0/15 or of a private range")
                 : Optional.empty();
     }
 

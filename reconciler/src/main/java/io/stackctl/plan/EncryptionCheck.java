@@ -19,7 +19,8 @@ final class EncryptionCheck {
         return spec.encrypted() && !state.settings().encrypts() && state.nodes().size() > 1
                 ? Optional.of(new Refusal.UnfitOption(
                         spec.name(),
-                        "not every manager supports the option \"encrypted\" yet: upgrade all managers, or omit the " + "option and leave traffic between nodes unencrypted"))
+                        "not every manager supports the option \"encrypted\" yet: upgrade all managers, or omit the "
+                                + "option and leave traffic between nodes unencrypted"))
                 : Optional.empty();
     }
 
@@ -29,7 +30,9 @@ final class EncryptionCheck {
                 ? DataPathCheck.ofPort(state, state.settings().wireguardPort())
                         .map(taken -> new Refusal.UnfitOption(
                                 spec.name(),
-                                taken + ", but nodes need it for encrypted networks: publish a different port, or change the nodes' " + "port with \"stackctl swarm update --wireguard-port\""))
+                                taken
+                                        + ", but nodes need it for encrypted networks: publish a different port, or change the nodes' "
+                                        + "port with \"stackctl swarm update --wireguard-port\""))
                 : Optional.empty();
     }
 
@@ -59,8 +62,9 @@ final class EncryptionCheck {
             return Optional.empty();
         }
         if (live.flatMap(Network::vxlan).filter(vxlan -> !vxlan.encrypted()).isPresent()) {
-            return Optional.of(
-                    "network " + spec.name() + ": traffic between nodes is not encrypted, because the network was created before the cluster " + "supported encryption; to encrypt it, remove its services and the network, then deploy again");
+            return Optional.of("network " + spec.name()
+                    + ": traffic between nodes is not encrypted, because the network was created before the cluster "
+                    + "supported encryption; to encrypt it, remove its services and the network, then deploy again");
         }
         var without = state.nodes()
                 .values()
@@ -73,12 +77,16 @@ final class EncryptionCheck {
 
     private static String text(NetworkSpec spec, List<Node> without, int all) {
         if (without.size() == all) {
-            return "network " + spec.name() + " is encrypted, but no node has WireGuard: all of its tasks are scheduled on one node";
+            return "network " + spec.name()
+                    + " is encrypted, but no node has WireGuard: all of its tasks are scheduled on one node";
         }
         var names = without.stream()
                 .limit(NAMED_MOST)
                 .map(node -> node.description().hostname())
                 .toList();
-        return "network " + spec.name() + " is encrypted: " + String.join(", ", names) + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "") + (without.size() == 1 ? " has" : " have") + " no WireGuard and cannot run new tasks on this network while other nodes have tasks on it";
+        return "network " + spec.name() + " is encrypted: " + String.join(", ", names)
+                + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "")
+                + (without.size() == 1 ? " has" : " have")
+                + " no WireGuard and cannot run new tasks on this network while other nodes have tasks on it";
     }
 }

@@ -29,12 +29,14 @@ final class Ipv6Check {
     private static Optional<String> inItself(Ipv6Subnet subnet) {
         if (subnet.prefix() > Ipv6Subnet.LONGEST) {
             return Optional.of(
-                    ("subnet %s is too small: each container's IPv6 address ends with its IPv4 address, so use a " + "prefix length of %d or less, such as %s/64")
+                    ("subnet %s is too small: each container's IPv6 address ends with its IPv4 address, so use a "
+                                    + "prefix length of %d or less, such as %s/64")
                             .formatted(subnet, Ipv6Subnet.LONGEST, subnet.base()));
         }
         return USUAL.stream().noneMatch(usual -> usual.prefix() <= subnet.prefix() && usual.contains(subnet.base()))
-                ? Optional.of("subnet %s cannot be used for a network: use a subnet of fd00::/8, or a global range assigned to you"
-                        .formatted(subnet))
+                ? Optional.of(
+                        "subnet %s cannot be used for a network: use a subnet of fd00::/8, or a global range assigned to you"
+                                .formatted(subnet))
                 : Optional.empty();
     }
 
@@ -79,11 +81,14 @@ final class Ipv6Check {
             return Optional.empty();
         }
         if (!state.settings().givesIpv6()) {
-            return Optional.of("network " + asked.name() + " has no IPv6 addresses because not every manager supports IPv6 yet; upgrade all managers, " + "then remove the network and deploy again");
+            return Optional.of("network " + asked.name()
+                    + " has no IPv6 addresses because not every manager supports IPv6 yet; upgrade all managers, "
+                    + "then remove the network and deploy again");
         }
         if (isUsedWithout(state, asked)) {
             return Optional.of(
-                    "network " + asked.name() + " was created without IPv6; to enable it, remove its services and the network, then deploy again");
+                    "network " + asked.name()
+                            + " was created without IPv6; to enable it, remove its services and the network, then deploy again");
         }
         var without = state.nodes()
                 .values()
@@ -97,6 +102,8 @@ final class Ipv6Check {
                 .limit(NAMED_MOST)
                 .map(node -> node.description().hostname())
                 .toList();
-        return "network " + asked.name() + ": tasks on " + String.join(", ", names) + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "") + " have no IPv6 address; run \"stackctl doctor\" to see why";
+        return "network " + asked.name() + ": tasks on " + String.join(", ", names)
+                + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "")
+                + " have no IPv6 address; run \"stackctl doctor\" to see why";
     }
 }

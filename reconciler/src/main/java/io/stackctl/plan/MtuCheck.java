@@ -28,9 +28,14 @@ final class MtuCheck {
                 .filter(text -> size(text).filter(size -> size >= least).isEmpty())
                 .map(text -> new Refusal.UnfitOption(
                         spec.name(),
-                        ("%s is \"%s\": specify a number from %d to %d%s, or omit the option to have the MTU chosen " + "automatically")
+                        ("%s is \"%s\": specify a number from %d to %d%s, or omit the option to have the MTU chosen "
+                                        + "automatically")
                                 .formatted(
-                                        OPTION, text, least, MOST, spec.ipv6().isPresent() ? " when IPv6 is enabled" : "")));
+                                        OPTION,
+                                        text,
+                                        least,
+                                        MOST,
+                                        spec.ipv6().isPresent() ? " when IPv6 is enabled" : "")));
     }
 
     /** Warns about an MTU at which packets would be dropped or fragmented between nodes. */
@@ -46,7 +51,8 @@ final class MtuCheck {
                 .filter(node -> fits(node, spec) < size)
                 .min(Comparator.comparingInt(node -> fits(node, spec)))
                 .map(node ->
-                        ("network %s: an MTU of %d (%s) is too large for traffic between nodes: the network interface " + "of node %s allows at most %d")
+                        ("network %s: an MTU of %d (%s) is too large for traffic between nodes: the network interface "
+                                        + "of node %s allows at most %d")
                                 .formatted(
                                         spec.name(),
                                         size,

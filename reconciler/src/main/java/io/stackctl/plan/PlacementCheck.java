@@ -51,7 +51,8 @@ final class PlacementCheck {
                 derived,
                 draft,
                 after,
-                " alongside the running tasks of " + source.get() + " and its stack; lower the reservation, add a node, or stop the service first");
+                " alongside the running tasks of " + source.get()
+                        + " and its stack; lower the reservation, add a node, or stop the service first");
     }
 
     private static boolean asksForMore(ClusterState state, PlannedService planned) {

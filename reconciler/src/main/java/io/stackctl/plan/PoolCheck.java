@@ -34,12 +34,14 @@ final class PoolCheck {
     private static Optional<String> inItself(NetworkSpec.Pool pool) {
         var subnet = pool.subnet();
         if (subnet.prefix() < LARGEST || subnet.prefix() > SMALLEST) {
-            return Optional.of("subnet %s must have a prefix length between %d and %d".formatted(subnet, LARGEST, SMALLEST));
+            return Optional.of(
+                    "subnet %s must have a prefix length between %d and %d".formatted(subnet, LARGEST, SMALLEST));
         }
         long first = subnet.base().unsigned() >>> 24;
         if (first == 0 || first == LOOPBACK || first >= MULTICAST) {
-            return Optional.of("subnet %s cannot be used for a network: use a subnet of 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
-                    .formatted(subnet));
+            return Optional.of(
+                    "subnet %s cannot be used for a network: use a subnet of 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
+                            .formatted(subnet));
         }
         return pool.gateway()
                 .filter(gateway -> !subnet.contains(gateway)
@@ -59,9 +61,8 @@ final class PoolCheck {
     private static Optional<String> betweenNodes(ClusterState state, Subnet subnet) {
         var range = state.settings().dataPathRange();
         return subnet.overlaps(range)
-                ? Optional.of(
-                        "subnet %s overlaps %s, which nodes use for the routing mesh; choose a different subnet"
-                                .formatted(subnet, range))
+                ? Optional.of("subnet %s overlaps %s, which nodes use for the routing mesh; choose a different subnet"
+                        .formatted(subnet, range))
                 : Optional.empty();
     }
 
@@ -88,7 +89,8 @@ final class PoolCheck {
                         .filter(subnet::contains)
                         .or(() -> node.description().networks().addressIn(subnet))
                         .map(own ->
-                                ("subnet %s contains the address of node %s (%s), which would become unreachable from other " + "nodes; choose a different subnet")
+                                ("subnet %s contains the address of node %s (%s), which would become unreachable from other "
+                                                + "nodes; choose a different subnet")
                                         .formatted(subnet, node.description().hostname(), own))
                         .stream())
                 .findFirst();
@@ -103,7 +105,8 @@ final class PoolCheck {
                         .values()
                         .flatMap(node -> node.description().networks().routeInto(subnet).stream()
                                 .map(route ->
-                                        ("network %s: subnet %s overlaps %s, which node %s has a route to: hosts in the overlapping " + "range will be unreachable from nodes on this network")
+                                        ("network %s: subnet %s overlaps %s, which node %s has a route to: hosts in the overlapping "
+                                                        + "range will be unreachable from nodes on this network")
                                                 .formatted(
                                                         spec.name(),
                                                         subnet,

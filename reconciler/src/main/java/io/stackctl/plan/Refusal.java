@@ -93,7 +93,8 @@ public sealed interface Refusal {
                 case HOST -> "a host-published port";
             };
             var advice = holderLeftFile
-                    ? "that service is no longer in the compose file: deploy with --prune to remove it and give the " + "port to service \"%s\""
+                    ? "that service is no longer in the compose file: deploy with --prune to remove it and give the "
+                            + "port to service \"%s\""
                     : "choose a different port for service \"%s\"";
             return "port '%d' is already in use by service '%s' (%s) as %s; "
                             .formatted(port.published().orElse(0), holder, holderId, as)
@@ -118,7 +119,8 @@ public sealed interface Refusal {
     record OutOfSequence(String service) implements Refusal {
         @Override
         public String sentence() {
-            return "update out of sequence: service %s was changed concurrently; run the command again".formatted(service);
+            return "update out of sequence: service %s was changed concurrently; run the command again"
+                    .formatted(service);
         }
     }
 
@@ -173,7 +175,8 @@ public sealed interface Refusal {
         @Override
         public String sentence() {
             var paths = fields.stream().map(FieldChange::path).collect(Collectors.joining(", "));
-            return ("network \"%s\" cannot be changed (%s) while it is in use by %s; give the network another " + "name, or remove those services first")
+            return ("network \"%s\" cannot be changed (%s) while it is in use by %s; give the network another "
+                            + "name, or remove those services first")
                     .formatted(network, paths, String.join(", ", services));
         }
     }
@@ -199,7 +202,8 @@ public sealed interface Refusal {
     record NeededByRevision(Subject subject, String stack, long revision) implements Refusal {
         @Override
         public String sentence() {
-            return ("%s '%s' belongs to stack \"%s\" and is needed by its revision %d; it is removed together " + "with the stack")
+            return ("%s '%s' belongs to stack \"%s\" and is needed by its revision %d; it is removed together "
+                            + "with the stack")
                     .formatted(subject.kind().text(), subject.name(), stack, revision);
         }
     }
@@ -232,7 +236,9 @@ public sealed interface Refusal {
     record StalePlan(String stack, String reviewed, String now) implements Refusal {
         @Override
         public String sentence() {
-            return ("plan %s of stack \"%s\" is stale: the files, the options, an image or the cluster changed " + "since it was created (the plan is now %s); nothing was changed, review it again with " + "stackctl diff")
+            return ("plan %s of stack \"%s\" is stale: the files, the options, an image or the cluster changed "
+                            + "since it was created (the plan is now %s); nothing was changed, review it again with "
+                            + "stackctl diff")
                     .formatted(reviewed, stack, now);
         }
     }
@@ -260,7 +266,8 @@ public sealed interface Refusal {
     record PreDeployIsFixed(String service) implements Refusal {
         @Override
         public String sentence() {
-            return ("service %s runs an x-pre-deploy command and cannot be changed; remove it to fail the deploy, " + "or deploy again with a different command")
+            return ("service %s runs an x-pre-deploy command and cannot be changed; remove it to fail the deploy, "
+                            + "or deploy again with a different command")
                     .formatted(service);
         }
     }
@@ -285,7 +292,8 @@ public sealed interface Refusal {
     record NothingToGoBackTo(String stack) implements Refusal {
         @Override
         public String sentence() {
-            return ("stack \"%s\" has no earlier settled revision to roll back to; list its revisions with " + "stackctl history, and choose one with --to")
+            return ("stack \"%s\" has no earlier settled revision to roll back to; list its revisions with "
+                            + "stackctl history, and choose one with --to")
                     .formatted(stack);
         }
     }

@@ -51,7 +51,8 @@ public final class ReleaseCancellation {
             changes.add(new Change.PutStack(stack));
             return changes;
         }
-        var message = "revision " + revision.number() + " failed: " + why + "; revision " + base.get().number() + " was left unchanged";
+        var message = "revision " + revision.number() + " failed: " + why + "; revision "
+                + base.get().number() + " was left unchanged";
         var context = new PlanContext(now, ids, revision.author(), message, Optional.empty());
         var draft = PlanDraft.ofRevision(release.cluster(), stack, new DeployOptions(false, true), context);
         restore(

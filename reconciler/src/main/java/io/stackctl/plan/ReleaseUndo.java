@@ -44,7 +44,8 @@ public final class ReleaseUndo {
     public static Planned automatic(Release release, Instant now, Ids ids, Birth born) {
         long failed = release.revision().number();
         long target = release.fallback().orElseThrow().number();
-        var message = "revision " + failed + " failed" + cause(release).map(cause -> ": " + cause).orElse("") + "; rolled back to revision " + target;
+        var message = "revision " + failed + " failed"
+                + cause(release).map(cause -> ": " + cause).orElse("") + "; rolled back to revision " + target;
         var context = new PlanContext(now, ids, release.revision().author(), message, Optional.empty());
         var planner = new RevisionPlanner(
                 PlanDraft.ofRevision(release.cluster(), release.stack(), new DeployOptions(true, true), context), born);

@@ -66,6 +66,9 @@ final class SharedNames {
     }
 
     private static String sentence(Place shared, SortedSet<String> others) {
-        return "on network " + shared.network() + ", the name " + shared.name() + " also resolves to " + VolumeWarnings.list(others) + " of another stack: tasks of each stack reach their own service, but other clients reach all " + "of them. Use the full service name to avoid this";
+        return "on network " + shared.network() + ", the name " + shared.name() + " also resolves to "
+                + VolumeWarnings.list(others)
+                + " of another stack: tasks of each stack reach their own service, but other clients reach all "
+                + "of them. Use the full service name to avoid this";
     }
 }

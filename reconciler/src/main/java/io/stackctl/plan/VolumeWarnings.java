@@ -89,7 +89,12 @@ final class VolumeWarnings {
 
     private static String madeOtherwise(
             String volume, SortedSet<String> services, SortedSet<String> nodes, SortedSet<String> differences) {
-        return "volume " + volume + " already exists on " + list(nodes) + " with options that differ from the compose file (" + String.join(", ", differences) + "), and Docker does not update existing volumes. Rename the volume in the file, or recreate " + "it and lose its data: run stackctl service rm " + String.join(" ", services) + ", then docker volume rm " + volume + " on " + (nodes.size() == 1 ? "that node" : "those nodes") + ", and deploy again";
+        return "volume " + volume + " already exists on " + list(nodes)
+                + " with options that differ from the compose file (" + String.join(", ", differences)
+                + "), and Docker does not update existing volumes. Rename the volume in the file, or recreate "
+                + "it and lose its data: run stackctl service rm " + String.join(" ", services)
+                + ", then docker volume rm " + volume + " on " + (nodes.size() == 1 ? "that node" : "those nodes")
+                + ", and deploy again";
     }
 
     /** The oldest known task that used a volume on a node, and how that task defined the volume. */
@@ -148,7 +153,12 @@ final class VolumeWarnings {
                 .findFirst()
                 .map(id -> PlacementCheck.nodeName(after.nodes().get(id)))
                 .orElse("NAME");
-        return Optional.of("service " + planned.after().name() + " may run on " + fitting + " nodes, and each has its own local " + (volumes.size() == 1 ? "volume " : "volumes ") + String.join(", ", volumes) + ": a task that moves to another node will not find its data. Pin the service to one node with " + "a placement constraint, such as node.hostname == " + where + ", or use a volume driver for shared storage");
+        return Optional.of(
+                "service " + planned.after().name() + " may run on " + fitting + " nodes, and each has its own local "
+                        + (volumes.size() == 1 ? "volume " : "volumes ") + String.join(", ", volumes)
+                        + ": a task that moves to another node will not find its data. Pin the service to one node with "
+                        + "a placement constraint, such as node.hostname == " + where
+                        + ", or use a volume driver for shared storage");
     }
 
     static String list(SortedSet<String> names) {

@@ -25,14 +25,16 @@ import java.util.TreeSet;
  * Tracks the keys that a draft has written. The reconciler never creates nodes, secrets, configs or request results.
  */
 final class Edits {
-    private final ModifiedKeys<StackId, Stack> stacks = new ModifiedKeys<>(Change.PutStack::new, Change.RemoveStack::new);
+    private final ModifiedKeys<StackId, Stack> stacks =
+            new ModifiedKeys<>(Change.PutStack::new, Change.RemoveStack::new);
     private final ModifiedKeys<ServiceId, Service> services =
             new ModifiedKeys<>(Change.PutService::new, Change.RemoveService::new);
     private final ModifiedKeys<NetworkId, Network> networks =
             new ModifiedKeys<>(Change.PutNetwork::new, Change.RemoveNetwork::new);
     private final ModifiedKeys<TaskKey, Task> tasks = new ModifiedKeys<>(Change.PutTask::new, Change.RemoveTask::new);
     private final TreeSet<ServiceId> withTasks = new TreeSet<>();
-    private final ModifiedKeys<SpecKey, ServiceSpec> specs = new ModifiedKeys<>(Change.PutSpec::new, Change.RemoveSpec::new);
+    private final ModifiedKeys<SpecKey, ServiceSpec> specs =
+            new ModifiedKeys<>(Change.PutSpec::new, Change.RemoveSpec::new);
     private final TreeSet<SecretId> secrets = new TreeSet<>();
     private final TreeSet<ConfigId> configs = new TreeSet<>();
     private final ModifiedKeys<ServiceId, ServiceLogins> logins =
@@ -85,7 +87,8 @@ final class Edits {
                     Change.PutAnswer _,
                     Change.PutQuarantine _,
                     Change.RemoveQuarantine _,
-                    Change.NoteUse _ -> throw new IllegalArgumentException("the reconciler must not make this change: " + change);
+                    Change.NoteUse _ ->
+                throw new IllegalArgumentException("the reconciler must not make this change: " + change);
         }
     }
 

@@ -41,7 +41,8 @@ final class Leases {
     }
 
     static String words(Task holding) {
-        return "task " + holding.id() + " may still run on node " + holding.node().orElseThrow() + " until its lease expires";
+        return "task " + holding.id() + " may still run on node "
+                + holding.node().orElseThrow() + " until its lease expires";
     }
 
     private static boolean mayRun(Task task) {

@@ -51,7 +51,8 @@ final class Replacement {
                 .anyMatch(task ->
                         OutdatedTasks.is(draft, service, task) && task.alive() && task.serving() instanceof Serving.In);
         return place.staying().stream()
-                .filter(task -> served && !OutdatedTasks.is(draft, service, task) && !(task.serving() instanceof Serving.In))
+                .filter(task ->
+                        served && !OutdatedTasks.is(draft, service, task) && !(task.serving() instanceof Serving.In))
                 .toList();
     }
 

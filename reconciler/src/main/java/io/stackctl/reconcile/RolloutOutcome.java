@@ -67,9 +67,11 @@ final class RolloutOutcome {
         var changes = new ArrayList<Change>();
         changes.add(new Change.PutService(service.with(new Progress.Paused(rolling.direction(), why, draft.now()))));
         for (var standing : slots.all()) {
-            if (standing.stage() == SlotRolloutState.Stage.IN_WORK && standing.failure().isEmpty()) {
+            if (standing.stage() == SlotRolloutState.Stage.IN_WORK
+                    && standing.failure().isEmpty()) {
                 Replacement.notYetNeeded(draft, service, standing.place())
-                        .forEach(task -> changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN))));
+                        .forEach(task ->
+                                changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN))));
             }
         }
         return changes;
@@ -93,7 +95,8 @@ final class RolloutOutcome {
      * Returns the outcome of a rollout that has no slot in progress, or empty while it still monitors or waits for a
      * slot.
      */
-    static Optional<Progress> whenDone(Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots) {
+    static Optional<Progress> whenDone(
+            Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots) {
         boolean watches = slots.count(SlotRolloutState.Stage.WATCHED) > 0;
         int hopeless = slots.count(SlotRolloutState.Stage.HOPELESS);
         // A job starts its last slots only when others have completed, so they never appear if those are stuck.

@@ -88,10 +88,11 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         if (!mixed && task.rests(draft.now())) {
             // The task was created when the previous run ended, so the update delay for the next slot counts from
             // then.
-            var next =
-                    task.createdAt().plus(RolloutMonitor.policy(draft, service, rolling).delay());
+            var next = task.createdAt()
+                    .plus(RolloutMonitor.policy(draft, service, rolling).delay());
             boolean over = !made || passed(draft, service, next);
-            return new SlotRolloutState(place, over ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
+            return new SlotRolloutState(
+                    place, over ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
         }
         boolean job = draft.spec(service).mode().job();
         if (serves && !mixed && !job) {
@@ -99,7 +100,9 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                     place, made ? afterService(draft, service, rolling, task) : SlotRolloutState.Stage.DONE, failure);
         }
         return new SlotRolloutState(
-                place, failed || (!made && !mixed) ? SlotRolloutState.Stage.WATCHED : SlotRolloutState.Stage.IN_WORK, failure);
+                place,
+                failed || (!made && !mixed) ? SlotRolloutState.Stage.WATCHED : SlotRolloutState.Stage.IN_WORK,
+                failure);
     }
 
     /**
@@ -112,17 +115,21 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                 && !draft.spec(service).mode().job();
     }
 
-    private static SlotRolloutState.Stage afterService(Draft draft, Service service, Progress.Rolling rolling, Task task) {
+    private static SlotRolloutState.Stage afterService(
+            Draft draft, Service service, Progress.Rolling rolling, Task task) {
         var policy = RolloutMonitor.policy(draft, service, rolling);
         var since = task.status().runningSince().orElse(draft.now());
         if (!passed(draft, service, since.plus(policy.delay()))) {
             return task.attempts().early() > 0 ? SlotRolloutState.Stage.WATCHED : SlotRolloutState.Stage.IN_WORK;
         }
-        return passed(draft, service, since.plus(policy.monitor())) ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.WATCHED;
+        return passed(draft, service, since.plus(policy.monitor()))
+                ? SlotRolloutState.Stage.DONE
+                : SlotRolloutState.Stage.WATCHED;
     }
 
     /** Classifies a slot whose task from this rollout ended without a replacement. */
-    private static SlotRolloutState ended(Draft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
+    private static SlotRolloutState ended(
+            Draft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
         boolean early = task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, task);
         boolean well = task.phase() == Phase.COMPLETE && !early;
         return new SlotRolloutState(
@@ -133,7 +140,9 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
 
     private static SlotRolloutState untouched(Draft draft, Place place) {
         return new SlotRolloutState(
-                place, replaceable(draft, place) ? SlotRolloutState.Stage.OUTDATED : SlotRolloutState.Stage.LEFT_OUT, Optional.empty());
+                place,
+                replaceable(draft, place) ? SlotRolloutState.Stage.OUTDATED : SlotRolloutState.Stage.LEFT_OUT,
+                Optional.empty());
     }
 
     /** The newest ended task that this rollout created in the slot. */

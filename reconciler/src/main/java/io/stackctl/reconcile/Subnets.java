@@ -123,7 +123,8 @@ final class Subnets {
                 .sorted()
                 .limit(NODES_NAMED)
                 .toList();
-        return " by networks or by the addresses and routes of these nodes: " + String.join(", ", nodes) + "; specify a subnet for the network";
+        return " by networks or by the addresses and routes of these nodes: " + String.join(", ", nodes)
+                + "; specify a subnet for the network";
     }
 
     private static boolean takesOne(Network network) {

@@ -60,7 +60,12 @@ final class Updater implements Stage {
 
     /** Tasks that a resumed or promoted rollout inherited do not count as its failures, but if they never come up, the release has failed. */
     private static List<Change> ended(
-            Draft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots, Progress end) {
+            Draft draft,
+            Service service,
+            Progress.Rolling rolling,
+            Rollout policy,
+            SlotRolloutStates slots,
+            Progress end) {
         if (end instanceof Progress.Paused paused
                 && !paused.asked()
                 && rolling.direction() == Progress.Direction.FORWARD

@@ -59,7 +59,8 @@ enum Filter {
 
         @Override
         String reason(Demand demand, NodeCandidate seat) {
-            return "missing engine plugin " + Filters.missingPlugin(demand, seat.node()).orElse("");
+            return "missing engine plugin "
+                    + Filters.missingPlugin(demand, seat.node()).orElse("");
         }
     },
     CONSTRAINTS("scheduling constraints not satisfied on 1 node", "scheduling constraints not satisfied on %d nodes") {
@@ -75,7 +76,9 @@ enum Filter {
                 if (!Constraints.matches(constraint, seat.node())) {
                     failed.add(constraint
                             + Constraints.value(constraint.key(), seat.node())
-                                    .map(value -> value.isEmpty() ? " (not set on the node)" : " (the node has " + value + ")")
+                                    .map(value -> value.isEmpty()
+                                            ? " (not set on the node)"
+                                            : " (the node has " + value + ")")
                                     .orElse(" (no such key)"));
                 }
             }
@@ -132,7 +135,8 @@ enum Filter {
 
         @Override
         String reason(Demand demand, NodeCandidate seat) {
-            return "already at the service's limit of " + demand.placement().maxReplicasPerNode() + " (max replicas per node)";
+            return "already at the service's limit of " + demand.placement().maxReplicasPerNode()
+                    + " (max replicas per node)";
         }
     };
 

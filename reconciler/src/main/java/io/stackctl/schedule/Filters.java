@@ -104,14 +104,17 @@ final class Filters {
     /** Describes the missing resource, such as {@code insufficient memory (2.0 GiB requested, 512 MiB available)}. */
     static String shortage(Resources.Reservation wanted, NodeLoad load) {
         if (wanted.nanoCpus() > Math.max(0, load.nanoCpus())) {
-            return "insufficient CPU (" + cpus(wanted.nanoCpus()) + " requested, " + cpus(load.nanoCpus()) + " available)";
+            return "insufficient CPU (" + cpus(wanted.nanoCpus()) + " requested, " + cpus(load.nanoCpus())
+                    + " available)";
         }
         if (wanted.memoryBytes() > Math.max(0, load.memoryBytes())) {
-            return "insufficient memory (" + bytes(wanted.memoryBytes()) + " requested, " + bytes(load.memoryBytes()) + " available)";
+            return "insufficient memory (" + bytes(wanted.memoryBytes()) + " requested, " + bytes(load.memoryBytes())
+                    + " available)";
         }
         return wanted.generic().entrySet().stream()
                 .filter(entry -> entry.getValue() > load.generic(entry.getKey()))
-                .map(entry -> "insufficient " + entry.getKey() + " (" + entry.getValue() + " requested, " + Math.max(0, load.generic(entry.getKey())) + " available)")
+                .map(entry -> "insufficient " + entry.getKey() + " (" + entry.getValue() + " requested, "
+                        + Math.max(0, load.generic(entry.getKey())) + " available)")
                 .findFirst()
                 .orElse("insufficient resources");
     }

@@ -51,7 +51,8 @@ public final class CronExpression {
         var fields = List.of(expandMacro(text.strip()).split("\\s+", -1));
         if (fields.size() != FIELDS) {
             throw new IllegalArgumentException(
-                    "expected 5 fields (minute, hour, day of month, month, day of week), found " + fields.size() + "; for example, `0 3 * * *`");
+                    "expected 5 fields (minute, hour, day of month, month, day of week), found " + fields.size()
+                            + "; for example, `0 3 * * *`");
         }
         var expression = new CronExpression(fields);
         if (!expression.hasDate()) {

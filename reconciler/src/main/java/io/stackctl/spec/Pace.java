@@ -14,7 +14,8 @@ import java.util.Optional;
 public record Pace(Duration drain, Duration progressDeadline, Optional<Lease> lease) {
     public Pace {
         if (drain.isNegative() || progressDeadline.isNegative() || progressDeadline.isZero()) {
-            throw new IllegalArgumentException("drain must not be negative, and the progress deadline must be positive");
+            throw new IllegalArgumentException(
+                    "drain must not be negative, and the progress deadline must be positive");
         }
     }
 

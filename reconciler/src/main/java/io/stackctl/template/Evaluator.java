@@ -46,7 +46,8 @@ final class Evaluator {
         return evaluator.out.toString();
     }
 
-    static String runStrictly(List<Node> nodes, Map<String, TemplateFunction> functions, Value data, ExecutionBudget work) {
+    static String runStrictly(
+            List<Node> nodes, Map<String, TemplateFunction> functions, Value data, ExecutionBudget work) {
         var evaluator = new Evaluator(functions, data, true, work);
         try {
             evaluator.walk(nodes, data);
@@ -279,7 +280,8 @@ final class Evaluator {
         if (field == null) {
             var known = new LinkedHashSet<>(shape.fields().keySet());
             known.addAll(present);
-            throw TemplateException.executing("can't evaluate field " + name + "; available fields: " + String.join(", ", known.stream().map(each -> "." + each).toList()));
+            throw TemplateException.executing("can't evaluate field " + name + "; available fields: "
+                    + String.join(", ", known.stream().map(each -> "." + each).toList()));
         }
         return field instanceof Shape.Alias(var other) ? field(of, other) : field.absent();
     }

@@ -48,7 +48,8 @@ public record ServiceAddresses(Table<NetworkId, Table<Ipv4Address, List<Ipv4Addr
                 .filter(task -> task.node()
                         .flatMap(node -> Endpoints.address(state, node))
                         .isPresent())
-                .flatMap(task -> ServiceDnsNames.addressOn(task, network).map(Stream::of).orElseGet(Stream::empty))
+                .flatMap(task ->
+                        ServiceDnsNames.addressOn(task, network).map(Stream::of).orElseGet(Stream::empty))
                 .sorted()
                 .toList();
     }

@@ -1,9 +1,9 @@
 package io.stackctl.cli;
 
 import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.command.HelpOption;
 import io.stackctl.cli.command.HelpText;
+import io.stackctl.cli.command.SpecCustomizer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -17,7 +17,10 @@ import picocli.CommandLine.Parameters;
         hidden = true,
         description = "Print completion candidates for a command line",
         footerHeading = "%nExamples:%n",
-        footer = {"  stackctl __complete -- ps de", "", "The last argument is the word being completed; it may be empty."
+        footer = {
+            "  stackctl __complete -- ps de",
+            "",
+            "The last argument is the word being completed; it may be empty."
         })
 final class CompleteCommand implements Callable<Integer> {
     private static final String HELP = "help";

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl completion fish | source     # in ~/.config/fish/config.fish",
             "  source <(stackctl completion bash)    # in ~/.bashrc",
             "",
-            "For zsh, source the script after compinit. The packages install completion for all three " + "shells. Stack, service and node names are completed from the cluster."
+            "For zsh, source the script after compinit. The packages install completion for all three "
+                    + "shells. Stack, service and node names are completed from the cluster."
         })
 final class CompletionCommand implements Callable<Integer> {
     private final CommandContext context;

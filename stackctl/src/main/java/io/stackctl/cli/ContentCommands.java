@@ -36,7 +36,8 @@ final class ContentCommands {
                         List.of("inspect"),
                         kind,
                         InspectContentCommand::new,
-                        "Display detailed information on one or more " + word + "s" + (kind == ContentKind.SECRET ? " (the secret value is never shown)" : ""),
+                        "Display detailed information on one or more " + word + "s"
+                                + (kind == ContentKind.SECRET ? " (the secret value is never shown)" : ""),
                         "  stackctl " + word + " inspect db_password",
                         "  stackctl " + word + " inspect --format '{{.Spec.Name}}' db_password"),
                 branch(

@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
             "  stackctl --host ssh://root@m1 dashboard --port 8088",
             "",
             "The dashboard listens on localhost only and runs until you press Ctrl-C.",
-            "It uses your connection and your permissions. Do not share its URL: anyone who has the URL " + "can act as you."
+            "It uses your connection and your permissions. Do not share its URL: anyone who has the URL "
+                    + "can act as you."
         })
 final class DashboardCommand implements Callable<Integer> {
     private static final int LAST_PORT = 65_535;

@@ -19,7 +19,11 @@ import picocli.CommandLine.Command;
 @Command(
         description = "Proxy stdin and stdout to the local daemon (used by --host ssh://...)",
         footerHeading = "%nExamples:%n",
-        footer = {"  stackctl --host ssh://root@manager ls", "", "This example runs: ssh -T -- root@manager stackctl dial-stdio"})
+        footer = {
+            "  stackctl --host ssh://root@manager ls",
+            "",
+            "This example runs: ssh -T -- root@manager stackctl dial-stdio"
+        })
 final class DialStdioCommand implements Callable<Integer> {
     private final CommandContext context;
 

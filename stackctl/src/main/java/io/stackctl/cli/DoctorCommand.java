@@ -14,10 +14,11 @@ import io.stackctl.cli.command.FormatOptions;
 import io.stackctl.cli.command.Limits;
 import io.stackctl.cli.doctor.AddressChecks;
 import io.stackctl.cli.doctor.ClusterChecks;
+import io.stackctl.cli.doctor.ConnectivityChecks;
+import io.stackctl.cli.doctor.DataDirectoryChecks;
 import io.stackctl.cli.doctor.FilterChecks;
 import io.stackctl.cli.doctor.Finding;
 import io.stackctl.cli.doctor.FindingRows;
-import io.stackctl.cli.doctor.DataDirectoryChecks;
 import io.stackctl.cli.doctor.HostChecks;
 import io.stackctl.cli.doctor.Ipv6Checks;
 import io.stackctl.cli.doctor.KernelChecks;
@@ -25,7 +26,6 @@ import io.stackctl.cli.doctor.ManagerChecks;
 import io.stackctl.cli.doctor.OverlapChecks;
 import io.stackctl.cli.doctor.RouteChecks;
 import io.stackctl.cli.doctor.TaskChecks;
-import io.stackctl.cli.doctor.ConnectivityChecks;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.wire.Build;
@@ -46,7 +46,8 @@ import picocli.CommandLine.Mixin;
             "  stackctl doctor",
             "  stackctl doctor -o json",
             "",
-            "Exits with code 1 if a check fails, and with code 0 if there are only warnings. It changes " + "nothing. Run it as root on each node."
+            "Exits with code 1 if a check fails, and with code 0 if there are only warnings. It changes "
+                    + "nothing. Run it as root on each node."
         })
 final class DoctorCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -121,7 +122,9 @@ final class DoctorCommand implements Callable<Integer> {
         return engine.problem().isEmpty()
                 ? Finding.ok("engine", "version " + engine.version() + " at " + engine.socket())
                 : Finding.fail(
-                        "engine", engine.problem(), "start Docker Engine, or specify its socket with stackd --docker-host");
+                        "engine",
+                        engine.problem(),
+                        "start Docker Engine, or specify its socket with stackd --docker-host");
     }
 
     private List<Finding> cluster(ClusterClient client, DaemonStatus status) throws InterruptedException {
@@ -133,10 +136,12 @@ final class DoctorCommand implements Callable<Integer> {
             return List.of(Finding.warn("cluster", status.problem(), "stackctl swarm leave, then swarm join"));
         }
         if (!status.active()) {
-            return List.of(Finding.warn("cluster", "this node is not part of a swarm", "stackctl swarm init, or swarm join"));
+            return List.of(
+                    Finding.warn("cluster", "this node is not part of a swarm", "stackctl swarm init, or swarm join"));
         }
         if (!status.manager()) {
-            return List.of(Finding.ok("cluster", "this node is a worker; run stackctl doctor on a manager to check the cluster"));
+            return List.of(Finding.ok(
+                    "cluster", "this node is a worker; run stackctl doctor on a manager to check the cluster"));
         }
         try {
             var nodes = client.nodes();
@@ -161,10 +166,11 @@ final class DoctorCommand implements Callable<Integer> {
             found.addAll(new ManagerChecks(nodes, before, client.swarm().diagnose()).run());
             return found;
         } catch (ClusterException failure) {
-            return List.of(Finding.fail(
-                    "managers",
-                    String.valueOf(failure.getMessage()),
-                    "restart the managers that are down; if they are permanently lost, see stackctl cluster recover --help"));
+            return List.of(
+                    Finding.fail(
+                            "managers",
+                            String.valueOf(failure.getMessage()),
+                            "restart the managers that are down; if they are permanently lost, see stackctl cluster recover --help"));
         }
     }
 

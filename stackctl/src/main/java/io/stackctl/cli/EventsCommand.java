@@ -62,13 +62,17 @@ final class EventsCommand implements Callable<Integer> {
             description = "Show events since a timestamp (e.g. 2013-01-02T13:23:37Z) or a relative time (e.g. 42m)")
     private String since = "";
 
-    @Option(names = "--until", paramLabel = "TIME", description = "Show events before a timestamp (e.g. 2013-01-02T13:23:37Z) or a relative time (e.g. 42m)")
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "Show events before a timestamp (e.g. 2013-01-02T13:23:37Z) or a relative time (e.g. 42m)")
     private String until = "";
 
     @Option(
             names = "--filter",
             paramLabel = "KEY=VALUE",
-            description = "Filter by type, event, stack, service, node or name; repeat a key to match any of its values")
+            description =
+                    "Filter by type, event, stack, service, node or name; repeat a key to match any of its values")
     private List<String> filters = List.of();
 
     @Option(names = "--format", paramLabel = "FORMAT", description = "Format each event as json or with a Go template")
@@ -105,7 +109,8 @@ final class EventsCommand implements Callable<Integer> {
     private void warn(long missed) {
         context.terminal()
                 .err()
-                .println("warning: " + missed + " events were missed: the manager discarded them before they were read");
+                .println(
+                        "warning: " + missed + " events were missed: the manager discarded them before they were read");
     }
 
     private Map<String, List<String>> wanted() throws CommandException {
@@ -113,7 +118,8 @@ final class EventsCommand implements Callable<Integer> {
         for (var filter : filters) {
             var parts = filter.split("=", 2);
             if (parts.length < 2 || !FILTERS.containsKey(parts[0])) {
-                throw CommandException.error("invalid filter '" + filter + "': expected KEY=VALUE, where KEY is one of " + String.join(", ", FILTERS.keySet()));
+                throw CommandException.error("invalid filter '" + filter + "': expected KEY=VALUE, where KEY is one of "
+                        + String.join(", ", FILTERS.keySet()));
             }
             wanted.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
         }

@@ -75,7 +75,8 @@ final class InspectCommand implements Callable<Integer> {
         context.print(options.print(found, object -> object, Yaml::write));
         if (!missing.isEmpty()) {
             context.terminal().flush();
-            throw CommandException.error(String.join("\n", missing) + "\nuse docker inspect for containers, images and volumes, which belong to Docker Engine");
+            throw CommandException.error(String.join("\n", missing)
+                    + "\nuse docker inspect for containers, images and volumes, which belong to Docker Engine");
         }
         return ExitCode.SUCCESS.number();
     }

@@ -16,7 +16,9 @@ final class NetworkCommands {
     static final List<Branch> ALL = List.of(
             leaf(context -> new AttachContainerCommand(context, AttachContainerCommand.ConnectAction.IN), "connect"),
             leaf(CreateNetworkCommand::new, "create"),
-            leaf(context -> new AttachContainerCommand(context, AttachContainerCommand.ConnectAction.OUT), "disconnect"),
+            leaf(
+                    context -> new AttachContainerCommand(context, AttachContainerCommand.ConnectAction.OUT),
+                    "disconnect"),
             leaf(InspectNetworkCommand::new, "inspect"),
             leaf(ListNetworksCommand::new, "ls", "list"),
             leaf(PruneNetworksCommand::new, "prune"),

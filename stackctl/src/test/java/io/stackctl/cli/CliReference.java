@@ -23,20 +23,28 @@ import picocli.CommandLine.ScopeType;
 
 /** Generates the Markdown pages in {@code docs/cli} from the command definitions. */
 final class CliReference {
-    static final String UPDATE_COMMAND =
-            "mvn -pl stackctl -am test -Dtest=CliReferenceTest -Dgolden.update=true";
+    static final String UPDATE_COMMAND = "mvn -pl stackctl -am test -Dtest=CliReferenceTest -Dgolden.update=true";
 
     /** The sections of the index. Every visible top-level command belongs to exactly one. */
     static final List<Category> CATEGORIES = List.of(
             new Category(
                     "Deploy and manage stacks",
-                    List.of("deploy", "diff", "promote", "abort", "rollback", "stop", "start", "rebalance", "rm", "stack")),
+                    List.of(
+                            "deploy",
+                            "diff",
+                            "promote",
+                            "abort",
+                            "rollback",
+                            "stop",
+                            "start",
+                            "rebalance",
+                            "rm",
+                            "stack")),
             new Category(
                     "Inspect and monitor",
                     List.of("ls", "services", "ps", "history", "logs", "events", "top", "inspect", "dashboard")),
             new Category("Work with containers", List.of("exec", "attach", "run", "cp")),
-            new Category(
-                    "Compose files and migration", List.of("validate", "explain", "convert", "export", "import")),
+            new Category("Compose files and migration", List.of("validate", "explain", "convert", "export", "import")),
             new Category("Services, networks, secrets and configs", List.of("service", "network", "secret", "config")),
             new Category("Administer the cluster", List.of("swarm", "node", "cluster", "doctor", "info")),
             new Category("Configure the CLI", List.of("context", "completion", "version", "help", "dial-stdio")));
@@ -145,7 +153,8 @@ final class CliReference {
         for (var category : CATEGORIES) {
             blocks.add("## " + category.title());
             var rows = category.commands().stream()
-                    .flatMap(name -> commands.stream().filter(entry -> entry.path().equals(List.of(name))))
+                    .flatMap(name ->
+                            commands.stream().filter(entry -> entry.path().equals(List.of(name))))
                     .map(entry -> commandRow(entry, entry.file()))
                     .toList();
             table(List.of("Command", "Description"), rows);
@@ -161,7 +170,8 @@ final class CliReference {
 
     private String page(Entry command) {
         section(command, "#");
-        blocks.add("See the [CLI reference](README.md) for [global options](README.md#global-options) and other commands.");
+        blocks.add(
+                "See the [CLI reference](README.md) for [global options](README.md#global-options) and other commands.");
         return text();
     }
 
@@ -170,7 +180,8 @@ final class CliReference {
     }
 
     private void section(Entry command, String level) {
-        var options = visibleOptions(command).filter(option -> !isGlobal(option)).toList();
+        var options =
+                visibleOptions(command).filter(option -> !isGlobal(option)).toList();
         var arguments = command.spec().positionalParameters().stream()
                 .filter(argument -> !argument.hidden())
                 .toList();
@@ -246,7 +257,8 @@ final class CliReference {
     }
 
     private void notes(List<String> footer) {
-        var notes = HelpText.oneLine(footer.stream().filter(line -> !isExample(line)).toArray(String[]::new));
+        var notes = HelpText.oneLine(
+                footer.stream().filter(line -> !isExample(line)).toArray(String[]::new));
         if (!notes.isEmpty()) {
             blocks.add(markdown(notes));
         }
@@ -255,7 +267,8 @@ final class CliReference {
     private static Stream<OptionSpec> visibleOptions(Entry command) {
         return command.spec().options().stream()
                 .filter(option -> !option.hidden())
-                .sorted(Comparator.comparing((OptionSpec option) -> option.longestName().replaceFirst("^-+", "")));
+                .sorted(Comparator.comparing(
+                        (OptionSpec option) -> option.longestName().replaceFirst("^-+", "")));
     }
 
     private static boolean isGlobal(OptionSpec option) {

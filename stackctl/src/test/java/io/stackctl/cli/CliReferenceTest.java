@@ -58,7 +58,9 @@ class CliReferenceTest {
                 .flatMap(category -> category.commands().stream())
                 .map(command -> command + ".md")
                 .toList();
-        var generated = PAGES.keySet().stream().filter(name -> !name.equals("README.md")).toList();
+        var generated = PAGES.keySet().stream()
+                .filter(name -> !name.equals("README.md"))
+                .toList();
         assertThat(listed).as("CliReference.CATEGORIES").containsExactlyInAnyOrderElementsOf(generated);
     }
 
@@ -71,7 +73,8 @@ class CliReferenceTest {
                         "| `-d, --detach` |  | ",
                         "| `--keep N` | 10 | ",
                         "\nstackctl deploy -c docker-compose.yml demo\n");
-        assertThat(page("swarm.md")).contains("\n## stackctl swarm client create\n", "| `--token TOKEN` | (required) | ");
+        assertThat(page("swarm.md"))
+                .contains("\n## stackctl swarm client create\n", "| `--token TOKEN` | (required) | ");
         assertThat(page("secret.md")).contains("printf %s ");
     }
 
@@ -83,7 +86,9 @@ class CliReferenceTest {
 
     @Test
     void globalOptionsAppearOnlyInTheIndex() {
-        assertThat(PAGES.keySet().stream().filter(name -> page(name).contains("| `--color WHEN` |")).toList())
+        assertThat(PAGES.keySet().stream()
+                        .filter(name -> page(name).contains("| `--color WHEN` |"))
+                        .toList())
                 .containsExactly("README.md");
     }
 

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** The text of the source tree is tidy. */
 class TidyTest {
-    
 
     /** In two halves, so that this file does not hold them itself. */
     private static final List<String> BANNED =
@@ -27,8 +26,6 @@ class TidyTest {
     private static final Pattern METHOD = Pattern.compile("void (\\w+_\\w*)\\(");
 
     private static final Path ROOT = root();
-
-    
 
     @Test
     void everyPackageSaysWhatItIsFor() throws IOException {

@@ -24,12 +24,12 @@ import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.net.EventLoops;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Dialer;
-import io.stackctl.node.trust.RootRotationStart;
 import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.NodePort;
 import io.stackctl.node.trust.Operator;
 import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.node.trust.RootRotationStart;
 import io.stackctl.node.trust.SigningRequest;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -330,7 +330,8 @@ class TcpHostTest {
     void aRotationOfTheRootIsOutlivedWhileItLastsAndEndsTheCertificate() throws Exception {
         createContext();
         var now = manager.state().trust().orElseThrow();
-        var rotating = new RootRotationStart(now, Optional.empty(), Instant.now()).begin(new RootRotationStart.RotationTarget("", "", List.of()));
+        var rotating = new RootRotationStart(now, Optional.empty(), Instant.now())
+                .begin(new RootRotationStart.RotationTarget("", "", List.of()));
         own.trust(rotating.believed());
         own.renew(issued(Authority.of(rotating).orElseThrow()));
         assertThat(good("--context prod node ls -q").out()).isEqualTo("manager1\n");

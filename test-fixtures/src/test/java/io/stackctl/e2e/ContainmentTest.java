@@ -2,12 +2,12 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.e2e.BugPlanter.Site;
+import io.stackctl.e2e.Installation.Ended;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FreePorts;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
-import io.stackctl.e2e.BugPlanter.Site;
-import io.stackctl.e2e.Installation.Ended;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

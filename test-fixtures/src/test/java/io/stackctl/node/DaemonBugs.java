@@ -10,6 +10,10 @@ public final class DaemonBugs {
 
     /** Empty unless the daemon is an unlocked manager. */
     public static Map<Activity, Long> of(NodeDaemon daemon) {
-        return daemon.signs().measured().manager().map(ManagerMetricsSnapshot::bugs).orElse(Map.of());
+        return daemon.signs()
+                .measured()
+                .manager()
+                .map(ManagerMetricsSnapshot::bugs)
+                .orElse(Map.of());
     }
 }

@@ -2,8 +2,8 @@ package io.stackctl.node;
 
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.trust.Authority;
-import io.stackctl.node.trust.JoinToken;
 import io.stackctl.node.trust.JoinClient;
+import io.stackctl.node.trust.JoinToken;
 import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;

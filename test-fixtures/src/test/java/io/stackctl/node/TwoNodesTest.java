@@ -22,8 +22,8 @@ import io.stackctl.node.member.KnownManagers;
 import io.stackctl.node.net.EventLoops;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Dialer;
-import io.stackctl.node.trust.JoinToken;
 import io.stackctl.node.trust.JoinClient;
+import io.stackctl.node.trust.JoinToken;
 import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.NodePort;
@@ -119,7 +119,8 @@ class TwoNodesTest {
                 NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                 "host-b",
                 ":7946");
-        return new JoinClient(loops, InstantSource.system()).join(wish, List.of(new PeerAddress("127.0.0.1", 1), address));
+        return new JoinClient(loops, InstantSource.system())
+                .join(wish, List.of(new PeerAddress("127.0.0.1", 1), address));
     }
 
     private Node node(NodeId id) {

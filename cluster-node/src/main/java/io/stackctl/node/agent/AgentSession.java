@@ -17,9 +17,9 @@ import io.stackctl.node.trust.ClockSkew;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.NodePicture;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.NodeCodec;
-import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.AppliedRevision;
 import io.stackctl.wire.proto.Assignments;
@@ -182,8 +182,8 @@ final class AgentSession {
 
     private void welcome(Welcome welcome) throws LinkBroken {
         if (!welcome.getClusterId().equals(owner.cluster().value())) {
-            throw new LinkBroken(
-                    "the manager belongs to cluster " + welcome.getClusterId() + ", but this node belongs to cluster " + owner.cluster());
+            throw new LinkBroken("the manager belongs to cluster " + welcome.getClusterId()
+                    + ", but this node belongs to cluster " + owner.cluster());
         }
         goBy(welcome.getHeartbeatMillis());
         if (welcome.getNow() > 0) {
@@ -254,7 +254,9 @@ final class AgentSession {
         }
         if (!follower.mayFollow(message.getPrecedence())) {
             session.outdated();
-            throw new LinkBroken("the manager's state (revision " + message.getRevision() + ") is older than the state this node has applied: the cluster was recovered without that " + "manager, or its data directory is outdated");
+            throw new LinkBroken("the manager's state (revision " + message.getRevision()
+                    + ") is older than the state this node has applied: the cluster was recovered without that "
+                    + "manager, or its data directory is outdated");
         }
         onFollowed.run();
         onFollowed = () -> {};

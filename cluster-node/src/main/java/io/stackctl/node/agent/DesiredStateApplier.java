@@ -4,9 +4,9 @@ import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.task.Reporter;
-import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.agent.thread.RetryBackoff;
 import io.stackctl.node.agent.thread.Threads;
+import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
@@ -54,7 +54,8 @@ final class DesiredStateApplier implements AutoCloseable {
     /** {@code kept} means that the state was read from disk and no manager has confirmed it yet. */
     private record PendingState(NodePicture picture, boolean kept) {}
 
-    DesiredStateApplier(Worker worker, Reporter reporter, DataPlane plane, LocalState disk, Consumer<Revision> onFollowed) {
+    DesiredStateApplier(
+            Worker worker, Reporter reporter, DataPlane plane, LocalState disk, Consumer<Revision> onFollowed) {
         this.worker = worker;
         this.reporter = reporter;
         this.plane = plane;
@@ -179,7 +180,8 @@ final class DesiredStateApplier implements AutoCloseable {
      * Returns false if a retry is needed. Failing to create a bridge does not delay confirming the revision, because no
      * container can be on that bridge yet. Its DNS server starts once the bridge exists.
      */
-    private boolean serve(PendingState told, RetryBackoff pauses, CompletableFuture<Boolean> keeping) throws InterruptedException {
+    private boolean serve(PendingState told, RetryBackoff pauses, CompletableFuture<Boolean> keeping)
+            throws InterruptedException {
         var picture = told.picture();
         var trouble = Optional.<String>empty();
         try {
@@ -207,7 +209,10 @@ final class DesiredStateApplier implements AutoCloseable {
             sync.failed(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         }
         if (trouble.isPresent() && pauses.tries() == 0) {
-            LOG.warn("DNS and load balancer updates for revision {} are not applied yet: {}", picture.revision(), trouble.get());
+            LOG.warn(
+                    "DNS and load balancer updates for revision {} are not applied yet: {}",
+                    picture.revision(),
+                    trouble.get());
         }
         return trouble.isEmpty();
     }

@@ -196,7 +196,8 @@ public final class LocalState {
         }
         var change = message(
                 picture.node(),
-                DesiredNodeStateCodec.toMessage(delta).setRevision(picture.revision().value()));
+                DesiredNodeStateCodec.toMessage(delta)
+                        .setRevision(picture.revision().value()));
         after.statuses().forEach((key, status) -> {
             if (!status.equals(before.statuses().get(key))) {
                 change.addReports(report(key, status));

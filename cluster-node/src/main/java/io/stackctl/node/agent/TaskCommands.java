@@ -6,8 +6,8 @@ import io.stackctl.node.agent.link.ManagerLink.CommandStream;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.process.Processes;
 import io.stackctl.node.docker.ContainerCommand;
-import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.ContainerOperations;
+import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.limits.AgentLimits;
@@ -92,7 +92,8 @@ final class TaskCommands {
     private ContainerCommand begin(ExecStart start) throws RuntimeFailure {
         if (running.size() > AgentLimits.COMMANDS) {
             throw new RuntimeFailure(
-                    Kind.REFUSED, "this node is already running the maximum of " + AgentLimits.COMMANDS + " client commands");
+                    Kind.REFUSED,
+                    "this node is already running the maximum of " + AgentLimits.COMMANDS + " client commands");
         }
         if (start.hasWatch()) {
             return new UsageWatch(worker, runtime);
@@ -123,8 +124,8 @@ final class TaskCommands {
     private String container(ExecStart start) throws RuntimeFailure {
         return worker.container(start.getTaskId())
                 .map(Worker.NamedContainer::name)
-                .orElseThrow(() -> new RuntimeFailure(
-                        Kind.NOT_FOUND, "task " + start.getTaskId() + " is no longer on this node"));
+                .orElseThrow(() ->
+                        new RuntimeFailure(Kind.NOT_FOUND, "task " + start.getTaskId() + " is no longer on this node"));
     }
 
     private void converse(ContainerCommand command, CommandStream client) throws LinkBroken, InterruptedException {

@@ -91,7 +91,8 @@ final class TaskLogs {
         private void run() {
             try {
                 if (publications.size() > LogLimits.REQUESTS) {
-                    errors.add("node " + node + " is already serving the maximum of " + LogLimits.REQUESTS + " log requests");
+                    errors.add("node " + node + " is already serving the maximum of " + LogLimits.REQUESTS
+                            + " log requests");
                 } else {
                     // Register all sources before reading: the first line read may not be the earliest.
                     var sources = new TreeMap<String, Integer>();

@@ -88,7 +88,9 @@ public final class ConnectionTable implements AutoCloseable {
                 closeSockets();
                 var words = String.valueOf(failure.getMessage());
                 if (tries == TRIES && !words.equals(trouble)) {
-                    LOG.warn("cannot delete connection tracking entries, so connections stay pinned to removed tasks: {}", words);
+                    LOG.warn(
+                            "cannot delete connection tracking entries, so connections stay pinned to removed tasks: {}",
+                            words);
                     trouble = words;
                 }
             }

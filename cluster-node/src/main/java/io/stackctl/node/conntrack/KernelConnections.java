@@ -85,7 +85,8 @@ final class KernelConnections implements AutoCloseable {
 
     private static void require(boolean done, String what, NetlinkMessages.Message answer) throws IOException {
         if (!done) {
-            throw new IOException("the kernel refused to " + what + " (errno " + answer.errno() + "); this requires the nf_conntrack_netlink kernel module and a daemon with CAP_NET_ADMIN");
+            throw new IOException("the kernel refused to " + what + " (errno " + answer.errno()
+                    + "); this requires the nf_conntrack_netlink kernel module and a daemon with CAP_NET_ADMIN");
         }
     }
 

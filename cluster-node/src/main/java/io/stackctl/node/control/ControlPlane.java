@@ -15,7 +15,6 @@ import io.stackctl.node.control.api.StackLocks;
 import io.stackctl.node.control.event.EventLog;
 import io.stackctl.node.control.event.EventService;
 import io.stackctl.node.control.exec.CommandService;
-import io.stackctl.node.control.leader.ReachableManagers;
 import io.stackctl.node.control.leader.ElectedLeader;
 import io.stackctl.node.control.leader.ForwardedCaller;
 import io.stackctl.node.control.leader.Forwarding;
@@ -23,6 +22,7 @@ import io.stackctl.node.control.leader.Freshness;
 import io.stackctl.node.control.leader.LeaderAddress;
 import io.stackctl.node.control.leader.LeaderLimits;
 import io.stackctl.node.control.leader.Peers;
+import io.stackctl.node.control.leader.ReachableManagers;
 import io.stackctl.node.control.leader.ReadRouter;
 import io.stackctl.node.control.leader.Recovery;
 import io.stackctl.node.control.leader.VoterReconciler;
@@ -34,8 +34,8 @@ import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.SafeMode;
 import io.stackctl.node.control.loop.TickSource;
 import io.stackctl.node.control.operation.OperationService;
-import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.probe.ConnectivityService;
+import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.request.InitializeCluster;
 import io.stackctl.node.control.request.RecoverAsSoleManager;
@@ -51,9 +51,9 @@ import io.stackctl.node.store.Quorum;
 import io.stackctl.node.store.Store;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.Access;
+import io.stackctl.node.trust.DockerApiServerSubject;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.NodePort;
-import io.stackctl.node.trust.DockerApiServerSubject;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Reconciler;
@@ -156,7 +156,8 @@ public final class ControlPlane implements AutoCloseable {
                 new ElectedLeader(self, leader::node, peers.channels(), ElectedLeader.Pause.REAL),
                 Optional.of(new ReadRouter(self, publisher::state, freshness)),
                 new ForwardedCaller(publisher::state, InstantSource.system()));
-        this.voters = new VoterReconciler(peers.self(), seen -> after(seen, PollIntervals.VOTER), loop::leading, peers.quorum());
+        this.voters = new VoterReconciler(
+                peers.self(), seen -> after(seen, PollIntervals.VOTER), loop::leading, peers.quorum());
     }
 
     private static TickSource reconciler() {
@@ -292,7 +293,8 @@ public final class ControlPlane implements AutoCloseable {
     public List<Node> recover(RequestId id) throws StatusException, InterruptedException {
         new Recovery(peers.quorum(), publisher::state).standAlone();
         // This manager's leadership of the previous group may only now be ending.
-        return Replies.await(loop.askOnceLeading(new RecoverAsSoleManager(id, peers.self().node()), LeaderLimits.FIRST_ELECTION));
+        return Replies.await(
+                loop.askOnceLeading(new RecoverAsSoleManager(id, peers.self().node()), LeaderLimits.FIRST_ELECTION));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.stackctl.node.dns;
 
-import io.stackctl.node.limits.Limits;
 import java.nio.file.Path;
 import java.time.Duration;
 

@@ -55,12 +55,18 @@ final class Responder {
     }
 
     private void respond(
-            InetAddress client, Query query, NameResolver current, boolean tcp, EventLoop loop, Consumer<byte[]> answer) {
+            InetAddress client,
+            Query query,
+            NameResolver current,
+            boolean tcp,
+            EventLoop loop,
+            Consumer<byte[]> answer) {
         int maxBytes = tcp ? TCP_ANSWER_BYTES : query.udpAnswerBytes(DnsLimits.UDP_ANSWER_BYTES);
         var found = current.find(client, query.question());
         (found instanceof NameResolver.Found.Unknown ? passedOn : answered).increment();
         switch (found) {
-            case NameResolver.Found.Addresses(var addresses) -> answer.accept(Messages.addresses(query, addresses, maxBytes));
+            case NameResolver.Found.Addresses(var addresses) ->
+                answer.accept(Messages.addresses(query, addresses, maxBytes));
             case NameResolver.Found.HostName(var name) -> answer.accept(Messages.hostName(query, name, maxBytes));
             case NameResolver.Found.Unknown() ->
                 // A UDP client is told to retry over TCP, so fetching the complete response for it would be wasted.

@@ -76,7 +76,8 @@ final class ContainerRequest {
         }
         order.files().stream()
                 .filter(file -> labels && !MountRequest.labelled(file))
-                .forEach(file -> unheard.add("the container may be unable to read " + file.target() + ": the engine cannot set an SELinux label on a file whose path contains a colon"));
+                .forEach(file -> unheard.add("the container may be unable to read " + file.target()
+                        + ": the engine cannot set an SELinux label on a file whose path contains a colon"));
         return unheard;
     }
 

@@ -118,8 +118,7 @@ public final class DockerRuntime implements ContainerRuntime {
                     login.map(known -> call.header(LOGIN, known.encoded())).orElse(call));
         } catch (RuntimeFailure failure) {
             throw failure.late()
-                    ? new RuntimeFailure(
-                            Kind.BROKEN, "no response within " + RegistryLimits.ANSWER.toSeconds() + " s")
+                    ? new RuntimeFailure(Kind.BROKEN, "no response within " + RegistryLimits.ANSWER.toSeconds() + " s")
                     : RegistryAccess.told(failure);
         }
         var digest = found.path("Descriptor").path("digest").asString("");

@@ -30,7 +30,8 @@ record EngineFiles(EngineHttp http, String container) {
                         new String(Base64.getDecoder().decode(header), StandardCharsets.UTF_8));
                 long mode = stat.path("mode").asLong(0);
                 if ((mode & LINK) == 0) {
-                    return Optional.of((mode & FOLDER) == 0 ? ContainerOperations.Kind.FILE : ContainerOperations.Kind.FOLDER);
+                    return Optional.of(
+                            (mode & FOLDER) == 0 ? ContainerOperations.Kind.FILE : ContainerOperations.Kind.FOLDER);
                 }
                 there = stat.path("linkTarget").asString("");
             } catch (RuntimeFailure failure) {
@@ -39,7 +40,8 @@ record EngineFiles(EngineHttp http, String container) {
                 }
                 throw failure;
             } catch (JacksonException | IllegalArgumentException unreadable) {
-                throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the engine returned invalid file information for " + path);
+                throw new RuntimeFailure(
+                        RuntimeFailure.Kind.BROKEN, "the engine returned invalid file information for " + path);
             }
         }
         throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "too many levels of symbolic links: " + path);

@@ -146,7 +146,8 @@ final class EngineHttp implements AutoCloseable {
         if (engine.compareTo(call.least()) < 0) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "Docker Engine API version " + call.least() + " is required, but the engine at " + address + " supports only " + engine);
+                    "Docker Engine API version " + call.least() + " is required, but the engine at " + address
+                            + " supports only " + engine);
         }
         return ApiVersion.OURS.orNewer(call.least()).orNewer(offer.oldest).orOlder(engine);
     }

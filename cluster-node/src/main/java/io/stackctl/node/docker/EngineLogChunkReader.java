@@ -49,7 +49,8 @@ final class EngineLogChunkReader {
         input.skipNBytes(3);
         int length = input.readInt();
         if (length < 0 || length > LogLimits.FRAME_BYTES) {
-            throw new IOException("the engine sent an oversized log frame of " + Integer.toUnsignedString(length) + " bytes");
+            throw new IOException(
+                    "the engine sent an oversized log frame of " + Integer.toUnsignedString(length) + " bytes");
         }
         var bytes = new byte[length];
         input.readFully(bytes);

@@ -126,7 +126,10 @@ final class EngineNetworks {
             if (failure.kind() != Kind.CONFLICT || name.equals(id)) {
                 throw failure;
             }
-            LOG.warn("only tasks can attach to network {} on this node: the local Docker Engine already has " + "another network with that name", name);
+            LOG.warn(
+                    "only tasks can attach to network {} on this node: the local Docker Engine already has "
+                            + "another network with that name",
+                    name);
             make(network, id);
         }
     }
@@ -191,7 +194,10 @@ final class EngineNetworks {
             }
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "containers of node " + other + " still use network " + network.spec().name() + " on this host; if this host used to be that node, remove them: docker rm -f $(docker ps -aq " + "--filter label=" + Labels.NODE + "=" + other + ")");
+                    "containers of node " + other + " still use network "
+                            + network.spec().name()
+                            + " on this host; if this host used to be that node, remove them: docker rm -f $(docker ps -aq "
+                            + "--filter label=" + Labels.NODE + "=" + other + ")");
         }
     }
 
@@ -209,7 +215,11 @@ final class EngineNetworks {
         if (stuck.overlap(network.subnet())) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "subnet " + network.subnet() + " of network " + network.spec().name() + " is still held by an old network that the Docker Engine on this host refuses to remove " + "although no container uses it; restart the engine, or recreate the network with another " + "subnet");
+                    "subnet " + network.subnet() + " of network "
+                            + network.spec().name()
+                            + " is still held by an old network that the Docker Engine on this host refuses to remove "
+                            + "although no container uses it; restart the engine, or recreate the network with another "
+                            + "subnet");
         }
     }
 
@@ -232,7 +242,10 @@ final class EngineNetworks {
         if (user.isPresent()) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "subnet " + subnet + " of network " + network.spec().name() + " is in use on this host (" + user.get() + "); remove leftover networks (docker network prune), give the network another subnet, or use " + "another --default-addr-pool for the cluster");
+                    "subnet " + subnet + " of network " + network.spec().name() + " is in use on this host ("
+                            + user.get()
+                            + "); remove leftover networks (docker network prune), give the network another subnet, or use "
+                            + "another --default-addr-pool for the cluster");
         }
     }
 

@@ -123,7 +123,8 @@ final class EngineProcessStream implements ContainerCommand {
                 return state.exitCode();
             }
             if (System.nanoTime() - end > 0) {
-                throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the process closed its output but is still running");
+                throw new RuntimeFailure(
+                        RuntimeFailure.Kind.BROKEN, "the process closed its output but is still running");
             }
             TimeUnit.NANOSECONDS.sleep(EngineLimits.EXIT_CODE_LOOK.toNanos());
         }

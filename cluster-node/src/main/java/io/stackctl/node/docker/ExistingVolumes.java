@@ -50,7 +50,9 @@ final class ExistingVolumes {
         var differences = new MountSpec.Driver(plain(said.name()), said.options()).differences(made);
         return differences.isEmpty()
                 ? Optional.empty()
-                : Optional.of("volume " + wanted.name().orElseThrow() + " already exists with different options than the service specifies (" + String.join(", ", differences) + "); Docker uses the existing volume unchanged");
+                : Optional.of("volume " + wanted.name().orElseThrow()
+                        + " already exists with different options than the service specifies ("
+                        + String.join(", ", differences) + "); Docker uses the existing volume unchanged");
     }
 
     private static String plain(String driver) {

@@ -41,7 +41,8 @@ public record FileOwners(Range users, Range groups) {
         if (!root.matches()) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "cannot set the owner of secrets and configs: the engine uses --userns-remap, but its ID " + "mapping cannot be determined; set userns_mode: host on the service");
+                    "cannot set the owner of secrets and configs: the engine uses --userns-remap, but its ID "
+                            + "mapping cannot be determined; set userns_mode: host on the service");
         }
         return new FileOwners(range(root.group(1), users), range(root.group(2), groups));
     }
@@ -88,7 +89,9 @@ public record FileOwners(Range users, Range groups) {
         if (inside >= range.count) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    what + " " + id + " of " + file + " is out of range on this node: its engine runs containers in a user namespace " + "(--userns-remap) with only " + range.count + " IDs");
+                    what + " " + id + " of " + file
+                            + " is out of range on this node: its engine runs containers in a user namespace "
+                            + "(--userns-remap) with only " + range.count + " IDs");
         }
         return Long.toString(Integer.toUnsignedLong(range.first) + inside);
     }

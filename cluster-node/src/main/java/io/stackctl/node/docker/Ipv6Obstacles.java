@@ -83,12 +83,15 @@ final class Ipv6Obstacles {
     Optional<String> first() {
         return ofMachine()
                 .or(() -> new TreeMap<>(refused)
-                        .values().stream().findFirst().map(words -> "the Docker Engine rejects IPv6 networks: " + words))
+                        .values().stream()
+                                .findFirst()
+                                .map(words -> "the Docker Engine rejects IPv6 networks: " + words))
                 .or(
                         () -> new TreeMap<>(older)
                                 .values().stream()
                                         .findFirst()
                                         .map(
-                                                name -> "containers still use network " + name + ", which an earlier version created without IPv6; the next update of their services replaces them"));
+                                                name -> "containers still use network " + name
+                                                        + ", which an earlier version created without IPv6; the next update of their services replaces them"));
     }
 }

@@ -59,7 +59,8 @@ public final class RegistryAccess {
         var registry = ImageRegistry.of(image);
         var login = "docker login" + (registry.equals(ImageRegistry.HUB) ? "" : " " + registry);
         return known
-                ? "the registry rejected the credentials: run " + login + " again, then deploy with --with-registry-auth"
+                ? "the registry rejected the credentials: run " + login
+                        + " again, then deploy with --with-registry-auth"
                 : "if the image is private, run " + login + ", then deploy with --with-registry-auth";
     }
 }

@@ -12,8 +12,8 @@ public record RegistryLogin(String encoded) {
 
     public RegistryLogin {
         if (encoded.length() > LoginLimits.LENGTH || !BASE64.matcher(encoded).matches()) {
-            throw new IllegalArgumentException(
-                    "registry credentials must be base64url-encoded and at most " + LoginLimits.LENGTH + " characters long");
+            throw new IllegalArgumentException("registry credentials must be base64url-encoded and at most "
+                    + LoginLimits.LENGTH + " characters long");
         }
     }
 

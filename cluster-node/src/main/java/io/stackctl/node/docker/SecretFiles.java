@@ -42,7 +42,8 @@ public final class SecretFiles {
             mount.mount(folder);
         }
         if (!mount.mounted(folder)) {
-            throw new IOException(folder + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
+            throw new IOException(
+                    folder + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
         }
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         return new SecretFiles(folder);

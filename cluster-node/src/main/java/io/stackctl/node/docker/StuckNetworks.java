@@ -20,7 +20,8 @@ final class StuckNetworks {
     void note(String id, List<Subnet> subnets) {
         if (byId.put(id, subnets) == null) {
             LOG.warn(
-                    "the engine refuses to remove network {} although no container uses it; new networks avoid {} " + "until the engine is restarted",
+                    "the engine refuses to remove network {} although no container uses it; new networks avoid {} "
+                            + "until the engine is restarted",
                     id,
                     subnets);
         }

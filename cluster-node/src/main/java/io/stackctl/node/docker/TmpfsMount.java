@@ -78,7 +78,9 @@ public final class TmpfsMount implements MemoryMount {
                 return command[0] + " timed out";
             }
             var output = new String(process.getInputStream().readNBytes(4096), StandardCharsets.UTF_8).strip();
-            return process.exitValue() == 0 ? "" : output.isEmpty() ? "exited with code " + process.exitValue() : output;
+            return process.exitValue() == 0
+                    ? ""
+                    : output.isEmpty() ? "exited with code " + process.exitValue() : output;
         } catch (InterruptedException _) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();

@@ -1,6 +1,5 @@
 package io.stackctl.node.ingress;
 
-import io.stackctl.node.limits.Limits;
 import java.time.Duration;
 
 /**

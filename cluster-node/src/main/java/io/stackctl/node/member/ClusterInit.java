@@ -167,7 +167,8 @@ public final class ClusterInit {
         var pools = new ArrayList<Subnet>();
         for (var text : request.getAddressPoolsList()) {
             pools.add(Subnet.parse(text)
-                    .orElseThrow(() -> invalid("invalid address pool " + text + ": use CIDR notation, such as 10.20.0.0/16")));
+                    .orElseThrow(() ->
+                            invalid("invalid address pool " + text + ": use CIDR notation, such as 10.20.0.0/16")));
         }
         return pools;
     }
@@ -185,8 +186,8 @@ public final class ClusterInit {
                     .orElse(ClusterSettings.DATA_PATH_RANGE);
         }
         var range = Subnet.parse(request.getDataPathRange())
-                .orElseThrow(
-                        () -> invalid("invalid range " + request.getDataPathRange() + ": use CIDR notation, such as 198.19.0.0/16"));
+                .orElseThrow(() -> invalid(
+                        "invalid range " + request.getDataPathRange() + ": use CIDR notation, such as 198.19.0.0/16"));
         var trouble = DataPathCheck.ofNew(pools, machine, range);
         if (trouble.isPresent()) {
             throw invalid(trouble.get());
@@ -201,11 +202,14 @@ public final class ClusterInit {
     private static int poolPrefix(InitClusterRequest request, List<Subnet> pools) throws StatusException {
         int prefix = request.getPoolPrefix() == 0 ? DEFAULT_POOL_PREFIX : request.getPoolPrefix();
         if (prefix < 0 || prefix > LONGEST_POOL_PREFIX) {
-            throw invalid("--default-addr-pool-mask-length " + prefix + " leaves no room for containers: the maximum is " + LONGEST_POOL_PREFIX);
+            throw invalid("--default-addr-pool-mask-length " + prefix
+                    + " leaves no room for containers: the maximum is " + LONGEST_POOL_PREFIX);
         }
         for (var pool : pools) {
             if (prefix < pool.prefix()) {
-                throw invalid("--default-addr-pool-mask-length " + prefix + " gives networks larger than address pool " + pool + ": use a length from " + pool.prefix() + " to " + LONGEST_POOL_PREFIX + ", or a larger pool");
+                throw invalid("--default-addr-pool-mask-length " + prefix + " gives networks larger than address pool "
+                        + pool + ": use a length from " + pool.prefix() + " to " + LONGEST_POOL_PREFIX
+                        + ", or a larger pool");
             }
         }
         return prefix;

@@ -21,6 +21,7 @@ public final class DaemonRefusals {
     }
 
     public static StatusException noManagerToRecover() {
-        return of("This node is not a swarm manager. Recover a cluster on a manager that still has its data. If " + "no such manager is left, restore a backup.");
+        return of("This node is not a swarm manager. Recover a cluster on a manager that still has its data. If "
+                + "no such manager is left, restore a backup.");
     }
 }

@@ -102,7 +102,9 @@ public final class Departures implements AutoCloseable {
             if (force) {
                 return List.of(text(left) + ". The daemon will keep retrying the cleanup");
             }
-            throw DaemonRefusals.of("This node has left its swarm, but cleanup is incomplete: " + text(left) + ". The daemon will keep retrying. Run \"stackctl swarm leave\" again to check progress, or " + "add --force to skip the remaining cleanup");
+            throw DaemonRefusals.of("This node has left its swarm, but cleanup is incomplete: " + text(left)
+                    + ". The daemon will keep retrying. Run \"stackctl swarm leave\" again to check progress, or "
+                    + "add --force to skip the remaining cleanup");
         }
         var givenUp = left.isEmpty()
                 ? List.<String>of()

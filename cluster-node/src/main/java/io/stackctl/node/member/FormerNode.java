@@ -100,7 +100,12 @@ record FormerNode(
     /** Returns the message for clients that call this host. */
     String told() {
         return removed()
-                ? "This node was removed from its swarm (" + departure.at().truncatedTo(ChronoUnit.SECONDS) + "), and its tasks are being shut down. " + (keepsLog() ? "It was a manager and still has its Raft log. Delete the log with stackctl swarm leave, then " + "rejoin with: stackctl swarm join" : "To rejoin, run: stackctl swarm join")
+                ? "This node was removed from its swarm (" + departure.at().truncatedTo(ChronoUnit.SECONDS)
+                        + "), and its tasks are being shut down. "
+                        + (keepsLog()
+                                ? "It was a manager and still has its Raft log. Delete the log with stackctl swarm leave, then "
+                                        + "rejoin with: stackctl swarm join"
+                                : "To rejoin, run: stackctl swarm join")
                 : "This node has left its swarm.";
     }
 }

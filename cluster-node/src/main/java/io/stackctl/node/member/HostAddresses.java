@@ -47,7 +47,8 @@ public final class HostAddresses {
         }
         var parsed = PeerAddress.parse(said).filter(address -> !address.host().isEmpty());
         if (parsed.isEmpty()) {
-            throw new InvalidAddressException("invalid advertise address " + said + ": expected an IP address or interface, with an optional :PORT");
+            throw new InvalidAddressException("invalid advertise address " + said
+                    + ": expected an IP address or interface, with an optional :PORT");
         }
         boolean withPort = said.matches(".*[^:]:\\d+") || said.matches("\\[.*]:\\d+");
         var address = withPort ? parsed.get() : new PeerAddress(parsed.get().host(), listen.port());
@@ -55,8 +56,9 @@ public final class HostAddresses {
             return address.withHost(of(address.host()));
         }
         if (address.host().equals("0.0.0.0") || address.host().equals("::")) {
-            throw new InvalidAddressException("advertise address must be a non-zero IP address or network interface (with optional port"
-                    + " number)");
+            throw new InvalidAddressException(
+                    "advertise address must be a non-zero IP address or network interface (with optional port"
+                            + " number)");
         }
         return address;
     }
@@ -70,8 +72,8 @@ public final class HostAddresses {
             return new PeerAddress("0.0.0.0", PeerAddress.DEFAULT_PORT);
         }
         var parsed = PeerAddress.parse(said)
-                .orElseThrow(() ->
-                        new InvalidAddressException("invalid listen address " + said + ": expected an IP address or interface, with an optional :PORT"));
+                .orElseThrow(() -> new InvalidAddressException("invalid listen address " + said
+                        + ": expected an IP address or interface, with an optional :PORT"));
         if (parsed.host().isEmpty()) {
             return parsed.withHost("0.0.0.0");
         }
@@ -88,7 +90,8 @@ public final class HostAddresses {
         }
         var address = face(said).isEmpty() ? said : of(said);
         if (!isOne(address) || all().stream().noneMatch(own -> own.address.equals(address))) {
-            throw new InvalidAddressException("invalid data path address " + said + ": specify an IPv4 address or interface name of this host");
+            throw new InvalidAddressException(
+                    "invalid data path address " + said + ": specify an IPv4 address or interface name of this host");
         }
         return said;
     }
@@ -125,8 +128,9 @@ public final class HostAddresses {
                                 .map(found -> found.address + " on " + found.face)
                                 .collect(Collectors.joining(" and "))
                         + ")";
-        throw new InvalidAddressException("could not choose an IP address to advertise since this system has multiple addresses "
-                + where + " - specify one with --advertise-addr");
+        throw new InvalidAddressException(
+                "could not choose an IP address to advertise since this system has multiple addresses " + where
+                        + " - specify one with --advertise-addr");
     }
 
     private static Optional<String> outward() {

@@ -88,6 +88,9 @@ final class JoinConnectivityCheck {
                 .collect(Collectors.joining(", "));
         return lost.isEmpty()
                 ? Optional.empty()
-                : Optional.of("overlay network traffic does not pass between this node and " + names + ". Open UDP port " + reply.getPort() + " in both directions between all nodes. Behind NAT, join with --data-path-addr and an address " + "that the other nodes can reach. For details, run stackctl doctor on a manager");
+                : Optional.of("overlay network traffic does not pass between this node and " + names
+                        + ". Open UDP port " + reply.getPort()
+                        + " in both directions between all nodes. Behind NAT, join with --data-path-addr and an address "
+                        + "that the other nodes can reach. For details, run stackctl doctor on a manager");
     }
 }

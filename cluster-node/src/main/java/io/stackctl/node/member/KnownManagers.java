@@ -72,7 +72,8 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
             dialled = target();
             channel = dialled.flatMap(address -> dialer.get().map(by -> by.dial(address)));
         }
-        return channel.or(() -> home).orElseThrow(() -> new IllegalStateException("a worker must know at least one manager"));
+        return channel.or(() -> home)
+                .orElseThrow(() -> new IllegalStateException("a worker must know at least one manager"));
     }
 
     /**

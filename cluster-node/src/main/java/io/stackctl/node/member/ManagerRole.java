@@ -102,13 +102,15 @@ final class ManagerRole implements AutoCloseable {
     }
 
     /** Initializes a new cluster. Other nodes can join it once this returns. */
-    InitClusterReply found(InitializeCluster request, NodeEndpoint endpoint) throws StatusException, InterruptedException {
+    InitClusterReply found(InitializeCluster request, NodeEndpoint endpoint)
+            throws StatusException, InterruptedException {
         control.found(request, LeaderLimits.FIRST_ELECTION);
         // Lock before returning the unlock key, so that the key is required from then on even after a crash.
         locks.follow(control.state());
         if (!endpoint.awaitOpen(LeaderLimits.FIRST_ELECTION)) {
             throw Status.FAILED_PRECONDITION
-                    .withDescription("the swarm is initialized, but the daemon cannot listen on " + identity.listen() + " yet; see the daemon's log for the cause")
+                    .withDescription("the swarm is initialized, but the daemon cannot listen on " + identity.listen()
+                            + " yet; see the daemon's log for the cause")
                     .asException();
         }
         awaitOwnNode();

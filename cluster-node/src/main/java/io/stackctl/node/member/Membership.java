@@ -150,11 +150,14 @@ public final class Membership implements AutoCloseable {
                 network::dataPath,
                 new LocalState(DataFiles.assignment(config.dataDirectory())));
         var _ = retries.scheduleWithFixedDelay(
-                tunnels::restore, PollIntervals.TUNNELS.toMillis(), PollIntervals.TUNNELS.toMillis(), TimeUnit.MILLISECONDS);
+                tunnels::restore,
+                PollIntervals.TUNNELS.toMillis(),
+                PollIntervals.TUNNELS.toMillis(),
+                TimeUnit.MILLISECONDS);
         agent.onRemoved(() -> changes.removed(identity.node()));
         var control = manager.map(ManagerRole::control);
-        var news =
-                new CertificateChangeListener(manager.isPresent() ? identity.incarnation() : 0, changes::role, agent::certified);
+        var news = new CertificateChangeListener(
+                manager.isPresent() ? identity.incarnation() : 0, changes::role, agent::certified);
         var renewal = new RenewalCall(identity.node(), control, managers);
         this.endpoint = new NodeEndpoint(identity, loops, certificates, certificate, control, renewal, news);
     }

@@ -45,7 +45,9 @@ public record NodeIdentity(
             throw new StoreException("cannot read " + file + ": " + e.getMessage(), e);
         }
         if (!FORMAT.equals(properties.getProperty("format"))) {
-            throw new StoreException(file + " was written by another version of stackctl (format " + properties.getProperty("format") + "; this version reads format " + FORMAT + "): upgrade this node");
+            throw new StoreException(
+                    file + " was written by another version of stackctl (format " + properties.getProperty("format")
+                            + "; this version reads format " + FORMAT + "): upgrade this node");
         }
         try {
             return Optional.of(new NodeIdentity(

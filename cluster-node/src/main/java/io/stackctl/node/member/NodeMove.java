@@ -35,7 +35,8 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
         }
     }
 
-    private static PeerAddress listen(MoveNodeRequest request, NodeIdentity before) throws HostAddresses.InvalidAddressException {
+    private static PeerAddress listen(MoveNodeRequest request, NodeIdentity before)
+            throws HostAddresses.InvalidAddressException {
         if (!request.getListenAddress().isEmpty()) {
             return HostAddresses.listening(request.getListenAddress());
         }
@@ -73,7 +74,8 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
             return Optional.empty();
         }
         return Optional.of(ClientPath.parse(request.getPublishedPorts())
-                .orElseThrow(() -> ClusterInit.invalid("invalid routing mode for published ports: " + request.getPublishedPorts() + ": expected nftables or proxy")));
+                .orElseThrow(() -> ClusterInit.invalid("invalid routing mode for published ports: "
+                        + request.getPublishedPorts() + ": expected nftables or proxy")));
     }
 
     /** Saves the change to disk, so that the node uses the new addresses even after a crash. */

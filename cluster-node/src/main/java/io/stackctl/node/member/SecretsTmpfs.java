@@ -34,7 +34,10 @@ final class SecretsTmpfs {
             return Optional.empty();
         } catch (IOException busy) {
             var users = MountUsers.of(folder);
-            LOG.warn("{} is in use{}; it will be released when no process uses it", folder, users.isEmpty() ? "" : " by " + users);
+            LOG.warn(
+                    "{} is in use{}; it will be released when no process uses it",
+                    folder,
+                    users.isEmpty() ? "" : " by " + users);
             return detach(memory, folder, users);
         }
     }

@@ -56,7 +56,10 @@ final class ClusterMetrics {
             rollout(service.progress()).ifPresent(word -> rollouts.put(labels.add("state", word), 1L));
         });
         page.gauges("service_tasks_wanted", "Desired number of tasks of a service.", wanted)
-                .gauges("service_tasks_running", "Number of a service's tasks that are running on nodes that are up.", running)
+                .gauges(
+                        "service_tasks_running",
+                        "Number of a service's tasks that are running on nodes that are up.",
+                        running)
                 .gauges(
                         "service_tasks_serving",
                         "Number of a service's tasks that receive traffic through DNS, virtual IPs and published ports.",

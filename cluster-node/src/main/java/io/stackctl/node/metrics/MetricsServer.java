@@ -92,7 +92,8 @@ public final class MetricsServer implements AutoCloseable {
         var created = HttpServer.create(socket, BACKLOG);
         created.setExecutor(calls);
         created.createContext("/metrics", new MetricsHandler(registry));
-        created.createContext("/healthz", call -> answer(call, daemon.alive() ? List.of() : List.of("the daemon is not responding")));
+        created.createContext(
+                "/healthz", call -> answer(call, daemon.alive() ? List.of() : List.of("the daemon is not responding")));
         created.createContext("/readyz", call -> answer(call, daemon.problems()));
         synchronized (this) {
             if (closed) {

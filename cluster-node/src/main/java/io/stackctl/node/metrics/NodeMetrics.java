@@ -10,14 +10,20 @@ final class NodeMetrics {
     static void add(NodeMetricsSnapshot node, MetricsBuilder page) {
         var traffic = node.traffic();
         page.flag("node_connected", "Whether the node has a session with a manager.", node.connected())
-                .gauge("node_revision", "Cluster revision that this node has applied to DNS and load balancing.", (double)
-                        node.revision())
-                .durations("node_follow_seconds", "Time to apply a new revision to DNS and load balancing.", node.follows())
+                .gauge(
+                        "node_revision",
+                        "Cluster revision that this node has applied to DNS and load balancing.",
+                        (double) node.revision())
+                .durations(
+                        "node_follow_seconds",
+                        "Time to apply a new revision to DNS and load balancing.",
+                        node.follows())
                 .flag("engine_up", "Whether the node's Docker Engine is responding.", node.engine())
                 .gauge("node_tasks", "Number of tasks running on or assigned to the node.", node.tasks())
                 .counters(
                         "dns_questions",
-                        "Number of DNS queries from containers, answered for cluster names or forwarded to the host's " + "name servers.",
+                        "Number of DNS queries from containers, answered for cluster names or forwarded to the host's "
+                                + "name servers.",
                         Map.of(
                                 Labels.of("answer", "cluster"), traffic.answered(),
                                 Labels.of("answer", "upstream"), traffic.passedOn()))
@@ -26,6 +32,7 @@ final class NodeMetrics {
                         "proxy_connections",
                         "Number of open connections through the daemon's proxy, excluding connections routed by the kernel.",
                         (double) traffic.connections())
-                .gauge("proxy_buffered_bytes", "Bytes buffered by connections through the daemon's proxy.", (double) traffic.buffered());
+                .gauge("proxy_buffered_bytes", "Bytes buffered by connections through the daemon's proxy.", (double)
+                        traffic.buffered());
     }
 }

@@ -12,7 +12,12 @@ import io.stackctl.node.measure.DurationHistogram;
  * @param tasks the number of tasks running on or assigned to the node
  */
 public record NodeMetricsSnapshot(
-        boolean connected, long revision, DurationHistogram.Counted follows, boolean engine, int tasks, Traffic traffic) {
+        boolean connected,
+        long revision,
+        DurationHistogram.Counted follows,
+        boolean engine,
+        int tasks,
+        Traffic traffic) {
     /**
      * Traffic that passes through the daemon itself. Connections routed by the kernel are not included.
      *

@@ -154,7 +154,10 @@ final class AcceptRules {
             if (copies > 1 && !runs(iptables, "-D", INPUT, RULE)) {
                 return;
             }
-            LOG.warn("rule {} of INPUT would block traffic from other nodes and DNS queries; inserting the " + "stackctl rule before it", number);
+            LOG.warn(
+                    "rule {} of INPUT would block traffic from other nodes and DNS queries; inserting the "
+                            + "stackctl rule before it",
+                    number);
             var placed = new ArrayList<>(RULE);
             placed.addFirst(Integer.toString(number));
             var _ = runs(iptables, "-I", INPUT, placed);

@@ -1,8 +1,8 @@
 package io.stackctl.node.rules;
 
 import io.stackctl.node.conntrack.ClosingConnections;
-import io.stackctl.node.conntrack.ConnectionTable;
 import io.stackctl.node.conntrack.ConnectionSelector;
+import io.stackctl.node.conntrack.ConnectionTable;
 import io.stackctl.node.conntrack.EndingConnections;
 import java.net.InetAddress;
 import java.util.List;

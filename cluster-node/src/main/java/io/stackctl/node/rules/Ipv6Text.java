@@ -132,7 +132,8 @@ final class Ipv6Text {
         var mark = port.elsewhere() ? MASKED : OURS;
         put("ports", port.protocol() + " . " + port.number(), "goto " + chain);
         spreads = spreads.with(
-                chain, new RoundRobinRule(first + " ct mark set " + mark + " meta l4proto " + port.protocol(), port.tasks()));
+                chain,
+                new RoundRobinRule(first + " ct mark set " + mark + " meta l4proto " + port.protocol(), port.tasks()));
     }
 
     private void put(String set, String element, String value) {

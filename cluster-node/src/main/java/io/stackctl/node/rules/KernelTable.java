@@ -104,7 +104,8 @@ final class KernelTable {
             if (!patient || !takes(plain.ruleset().whole(start))) {
                 throw failure;
             }
-            LOG.warn("the kernel does not support per-connection timeouts; half-closed connections expire after " + "net.netfilter.nf_conntrack_tcp_timeout_close_wait seconds");
+            LOG.warn("the kernel does not support per-connection timeouts; half-closed connections expire after "
+                    + "net.netfilter.nf_conntrack_tcp_timeout_close_wait seconds");
             patient = false;
             return plain;
         }

@@ -60,7 +60,9 @@ public final class BackupFile {
             var header = BackupHeader.parse(bytes);
             var sealing = new DataCipher(passphrase.key(header.salt().toArray(), header.rounds()));
             if (!Bytes.of(sealing.id()).equals(header.keyId())) {
-                throw new StoreException("cannot decrypt the backup of cluster " + header.label().cluster() + " taken at " + header.label().takenAt() + ": the passphrase is wrong, or the file's header was modified");
+                throw new StoreException("cannot decrypt the backup of cluster "
+                        + header.label().cluster() + " taken at "
+                        + header.label().takenAt() + ": the passphrase is wrong, or the file's header was modified");
             }
             var state = new StateParts(sealing, BackupHeader.binding(bytes))
                     .read(input)

@@ -76,8 +76,8 @@ final class CheckedLogStorage implements LogStorage {
         }
         var entry = storage.getEntry(index);
         if (entry != null && entry.getId().getIndex() != index) {
-            throw trouble.failing(new StoreException(
-                    "the Raft log is damaged: entry " + entry.getId().getIndex() + " is stored in place of entry " + index));
+            throw trouble.failing(new StoreException("the Raft log is damaged: entry "
+                    + entry.getId().getIndex() + " is stored in place of entry " + index));
         }
         return entry;
     }

@@ -152,7 +152,8 @@ final class ClusterStateMachine implements StateMachine {
      */
     private static ProposalOutcome stale(Revision expected, Revision actual) throws DecodeException {
         if (expected.compareTo(actual) > 0) {
-            throw new DecodeException("it is based on revision " + expected + ", but the state is at revision " + actual + "; earlier entries are missing");
+            throw new DecodeException("it is based on revision " + expected + ", but the state is at revision " + actual
+                    + "; earlier entries are missing");
         }
         return new ProposalOutcome.Stale(expected, actual);
     }
@@ -165,8 +166,9 @@ final class ClusterStateMachine implements StateMachine {
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
         var index = raft.lastApplied();
         if (index.isEmpty()) {
-            done.run(
-                    new Status(RaftError.ENODESHUTDOWN, "the store is closing; the Raft log already contains this snapshot's data"));
+            done.run(new Status(
+                    RaftError.ENODESHUTDOWN,
+                    "the store is closing; the Raft log already contains this snapshot's data"));
             return;
         }
         var saved = new SnapshotFile.Snapshot(state, index.getAsLong());

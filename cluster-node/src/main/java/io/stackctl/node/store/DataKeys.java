@@ -99,7 +99,8 @@ public final class DataKeys implements DataCiphers {
             return;
         }
         if (needed) {
-            throw new StoreException("the key file " + file + " is missing, and the Raft log cannot be read without it; restore the file from a copy");
+            throw new StoreException("the key file " + file
+                    + " is missing, and the Raft log cannot be read without it; restore the file from a copy");
         }
         replace(List.of(Key.of(Bytes.of(UnlockKey.random()))), Optional.empty());
     }
@@ -206,7 +207,8 @@ public final class DataKeys implements DataCiphers {
         }
         return byId(Arrays.copyOf(whole, DataCipher.ID_BYTES))
                 .flatMap(by -> by.open(
-                        context, java.nio.ByteBuffer.wrap(whole, DataCipher.ID_BYTES, whole.length - DataCipher.ID_BYTES)));
+                        context,
+                        java.nio.ByteBuffer.wrap(whole, DataCipher.ID_BYTES, whole.length - DataCipher.ID_BYTES)));
     }
 
     /** Whether the data was encrypted with the current key. */

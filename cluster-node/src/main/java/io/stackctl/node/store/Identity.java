@@ -43,7 +43,8 @@ final class Identity {
             throw new StoreException(file + " is damaged: the format or peer line is missing or invalid");
         }
         if (!found.equals(self.toString())) {
-            throw new StoreException("the data directory " + file.getParent() + " belongs to " + found + ", not to " + self + ": using a copied directory could let a manager vote twice");
+            throw new StoreException("the data directory " + file.getParent() + " belongs to " + found + ", not to "
+                    + self + ": using a copied directory could let a manager vote twice");
         }
         var identity = new Identity(file, self);
         identity.opened = lines.getOrDefault("opened", "").equals("yes");

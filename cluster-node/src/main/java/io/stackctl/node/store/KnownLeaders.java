@@ -58,7 +58,10 @@ final class KnownLeaders implements LeaderFilter {
         LOG.warn("{} is the leader of this cluster, but is not in this manager's Raft log", leader);
         try {
             folder.overtaken();
-            trouble.report(new StoreException("this manager's Raft log is an outdated copy: the cluster has continued under leader " + leader + ". On the next start, this manager replicates the state from the other managers and discards " + "changes that were written only here"));
+            trouble.report(new StoreException(
+                    "this manager's Raft log is an outdated copy: the cluster has continued under leader " + leader
+                            + ". On the next start, this manager replicates the state from the other managers and discards "
+                            + "changes that were written only here"));
         } catch (StoreException unwritable) {
             trouble.report(unwritable);
         }

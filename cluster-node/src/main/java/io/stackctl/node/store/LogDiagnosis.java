@@ -20,7 +20,8 @@ final class LogDiagnosis {
             return space.explain("cannot start Raft");
         } catch (RocksDBException failed) {
             return new StoreException(
-                    "cannot open the Raft log in " + folder.logFolder() + ": " + failed.getMessage() + ". Restore the data directory from a copy, or empty it and rejoin the cluster",
+                    "cannot open the Raft log in " + folder.logFolder() + ": " + failed.getMessage()
+                            + ". Restore the data directory from a copy, or empty it and rejoin the cluster",
                     failed);
         }
     }

@@ -100,7 +100,8 @@ final class LogEncryption implements LogEntryCodecFactory {
         var buffer = ByteBuffer.wrap(bytes);
         int envelope = Byte.toUnsignedInt(buffer.get());
         if (envelope > ENVELOPE) {
-            throw new StoreException("the Raft log was written by a newer version of stackctl (envelope " + envelope + "): upgrade this node");
+            throw new StoreException("the Raft log was written by a newer version of stackctl (envelope " + envelope
+                    + "): upgrade this node");
         }
         var key = new byte[DataCipher.ID_BYTES];
         buffer.get(key);
@@ -124,6 +125,8 @@ final class LogEncryption implements LogEntryCodecFactory {
     }
 
     private static StoreException noKey(long index) {
-        return new StoreException("Raft log entry " + index + " is damaged or was encrypted with a key that is not in the key file: restore the whole data " + "directory from a single copy");
+        return new StoreException("Raft log entry " + index
+                + " is damaged or was encrypted with a key that is not in the key file: restore the whole data "
+                + "directory from a single copy");
     }
 }

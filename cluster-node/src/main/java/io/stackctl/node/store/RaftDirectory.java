@@ -78,8 +78,8 @@ final class RaftDirectory implements AutoCloseable {
             throws IOException, StoreException {
         if (lock == null) {
             file.close();
-            throw new StoreException(
-                    "the data directory " + folder + " is in use by another process: stop that process, or choose another directory");
+            throw new StoreException("the data directory " + folder
+                    + " is in use by another process: stop that process, or choose another directory");
         }
         return file;
     }
@@ -92,7 +92,8 @@ final class RaftDirectory implements AutoCloseable {
         for (var needed :
                 new Path[] {logFolder().resolve("CURRENT"), metaFolder().resolve(VoteFile.NAME)}) {
             if (!Files.exists(needed)) {
-                throw new StoreException("the data directory " + folder + " is incomplete: " + needed + " is missing. Restore the directory, or empty it and rejoin the cluster");
+                throw new StoreException("the data directory " + folder + " is incomplete: " + needed
+                        + " is missing. Restore the directory, or empty it and rejoin the cluster");
             }
         }
     }

@@ -182,12 +182,18 @@ public final class RaftStore implements Store {
         var voters = ((NodeImpl) node).getCurrentConf();
         var self = node.getNodeId().getPeerId();
         if (folder.wasOpened() && !voters.contains(self)) {
-            throw new StoreException("the data in " + folder + " lists the managers " + voters + " but not this manager, " + self + ": the data is damaged, or this node was removed as a manager");
+            throw new StoreException(
+                    "the data in " + folder + " lists the managers " + voters + " but not this manager, " + self
+                            + ": the data is damaged, or this node was removed as a manager");
         }
     }
 
     private void initialise(
-            Node node, NodeOptions options, StorageFactory storage, FatalErrors trouble, Supplier<StoreException> diagnosis)
+            Node node,
+            NodeOptions options,
+            StorageFactory storage,
+            FatalErrors trouble,
+            Supplier<StoreException> diagnosis)
             throws StoreException {
         try {
             if (node.init(options)) {
@@ -250,7 +256,8 @@ public final class RaftStore implements Store {
         };
     }
 
-    private static ProposalOutcome propose(Running now, TransactionDryRun.Passed passed, long term) throws InterruptedException {
+    private static ProposalOutcome propose(Running now, TransactionDryRun.Passed passed, long term)
+            throws InterruptedException {
         var proposal = new Proposal(passed);
         var task = new Task(ByteBuffer.wrap(passed.entry().toArray()), proposal);
         task.setExpectedTerm(term);
@@ -343,7 +350,11 @@ public final class RaftStore implements Store {
         }
         try {
             boolean taken = now.voters().handOver(StoreLimits.HAND_OVER);
-            LOG.info("{}", taken ? "transferred leadership to another manager" : "no other manager took over leadership in time");
+            LOG.info(
+                    "{}",
+                    taken
+                            ? "transferred leadership to another manager"
+                            : "no other manager took over leadership in time");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

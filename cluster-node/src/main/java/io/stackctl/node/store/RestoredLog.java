@@ -34,7 +34,8 @@ public final class RestoredLog {
             snapshot(data, self, state);
             DurableFiles.syncFolder(folder);
         } catch (IOException failed) {
-            throw new StoreException("cannot write to the data directory " + folder + ": " + failed.getMessage(), failed);
+            throw new StoreException(
+                    "cannot write to the data directory " + folder + ": " + failed.getMessage(), failed);
         } finally {
             data.close();
         }

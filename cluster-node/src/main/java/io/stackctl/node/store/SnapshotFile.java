@@ -52,8 +52,7 @@ final class SnapshotFile {
         } catch (EOFException cutOff) {
             throw new StoreException("the snapshot " + file + " is truncated", cutOff);
         } catch (DecodeException unreadable) {
-            throw new StoreException(
-                    "cannot read the snapshot " + file + ": " + unreadable.getMessage(), unreadable);
+            throw new StoreException("cannot read the snapshot " + file + ": " + unreadable.getMessage(), unreadable);
         }
     }
 

@@ -134,8 +134,7 @@ final class StateParts {
         }
         var plain = sealing.open(context(kind), ByteBuffer.wrap(bytes));
         return new Part(
-                kind,
-                plain.map(Bytes::of).orElseThrow(() -> new DecodeException("part " + parts + " is damaged")));
+                kind, plain.map(Bytes::of).orElseThrow(() -> new DecodeException("part " + parts + " is damaged")));
     }
 
     private byte[] context(byte kind) {

@@ -20,7 +20,8 @@ sealed interface TransactionDryRun {
      *
      * @param after the result of applying it to {@code before}
      */
-    record Passed(Bytes entry, Transaction transaction, ClusterState before, ClusterState after) implements TransactionDryRun {}
+    record Passed(Bytes entry, Transaction transaction, ClusterState before, ClusterState after)
+            implements TransactionDryRun {}
 
     /** The transaction must not enter the log. */
     record Failed(ProposalOutcome outcome) implements TransactionDryRun {}
@@ -31,7 +32,8 @@ sealed interface TransactionDryRun {
                 ? FieldFormats.newer(TransactionCodec.toMessage(transaction), format)
                 : Optional.<String>empty();
         if (newer.isPresent()) {
-            return refused(newer.get() + " can be stored only when every manager supports a Raft log format newer than " + format + ": upgrade the daemon on all managers first");
+            return refused(newer.get() + " can be stored only when every manager supports a Raft log format newer than "
+                    + format + ": upgrade the daemon on all managers first");
         }
         try {
             var entry = LogFormat.encode(transaction, format);

@@ -46,7 +46,8 @@ final class VoteFile implements RaftMetaStorage {
     private boolean read(byte[] content) {
         var line = LINE.matcher(new String(content, StandardCharsets.US_ASCII));
         if (!line.matches() || !line.group(3).equals(sum(line.group(1), line.group(2)))) {
-            trouble.report(new StoreException("the Raft vote file " + file + " is damaged: restore the data directory from a copy, or empty it and rejoin the cluster"));
+            trouble.report(new StoreException("the Raft vote file " + file
+                    + " is damaged: restore the data directory from a copy, or empty it and rejoin the cluster"));
             return false;
         }
         term = Long.parseLong(line.group(1));

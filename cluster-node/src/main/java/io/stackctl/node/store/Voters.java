@@ -75,7 +75,9 @@ final class Voters implements Quorum {
     @Override
     public Voted add(Peer voter, Duration limit) throws InterruptedException {
         if (gaveUp(voter)) {
-            return new Voted.Failed("that manager was abandoned when this manager recovered the cluster; run \"stackctl cluster " + "recover\" again to remove it from the cluster");
+            return new Voted.Failed(
+                    "that manager was abandoned when this manager recovered the cluster; run \"stackctl cluster "
+                            + "recover\" again to remove it from the cluster");
         }
         return change(done -> node.addPeer(voter.id(), done), limit);
     }
@@ -130,7 +132,8 @@ final class Voters implements Quorum {
     public Voted standAlone() {
         var self = node.getNodeId().getPeerId();
         if (!voters().contains(Peer.of(self))) {
-            return new Voted.Failed("this manager has never been a voter, so it may be missing changes that the other managers committed");
+            return new Voted.Failed(
+                    "this manager has never been a voter, so it may be missing changes that the other managers committed");
         }
         try {
             folder.giveUp(

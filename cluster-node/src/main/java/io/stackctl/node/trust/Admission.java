@@ -84,7 +84,10 @@ final class Admission {
             case Subject subject -> node(subject, current, host(address));
             case Operator operator -> operator(operator, issued(certificate), current, host(address));
             case DockerApiServerSubject server ->
-                throw refused(Status.PERMISSION_DENIED, "Permission denied: the certificate of " + described(server) + " cannot be used as a client certificate");
+                throw refused(
+                        Status.PERMISSION_DENIED,
+                        "Permission denied: the certificate of " + described(server)
+                                + " cannot be used as a client certificate");
         };
     }
 
@@ -109,11 +112,14 @@ final class Admission {
         if (known.isPresent()) {
             newClients.heard(operator.id(), issued, now);
         }
-        var client = known.orElseThrow(() -> newClients.mayBeNews(operator.id(), issued, now)
-                ? refused(Status.UNAVAILABLE, "this manager does not know the client certificate yet; try again")
-                : refused(
-                        Status.PERMISSION_DENIED,
-                        "Permission denied: client certificate " + operator.id() + " was revoked; an operator can create a new certificate with: stackctl swarm client create"));
+        var client = known.orElseThrow(
+                () -> newClients.mayBeNews(operator.id(), issued, now)
+                        ? refused(
+                                Status.UNAVAILABLE, "this manager does not know the client certificate yet; try again")
+                        : refused(
+                                Status.PERMISSION_DENIED,
+                                "Permission denied: client certificate " + operator.id()
+                                        + " was revoked; an operator can create a new certificate with: stackctl swarm client create"));
         if (!now.isBefore(client.expires())) {
             throw refused(
                     Status.UNAUTHENTICATED,

@@ -114,7 +114,8 @@ public final class Authority implements Issuer {
                     Pem.key(trust.rootKey().get().toArray()),
                     List.of()));
         } catch (TrustException e) {
-            throw new IllegalStateException("the cluster's root certificate is invalid, although it was validated before it was stored", e);
+            throw new IllegalStateException(
+                    "the cluster's root certificate is invalid, although it was validated before it was stored", e);
         }
     }
 
@@ -256,8 +257,8 @@ public final class Authority implements Issuer {
 
     private static GeneralNames names(CertificateHolder holder) {
         return new GeneralNames(holder.hosts().stream()
-                .map(name ->
-                        new GeneralName(DockerApiServerSubject.isAddress(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
+                .map(name -> new GeneralName(
+                        DockerApiServerSubject.isAddress(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
                 .toArray(GeneralName[]::new));
     }
 

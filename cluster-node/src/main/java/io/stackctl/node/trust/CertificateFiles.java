@@ -75,7 +75,8 @@ public final class CertificateFiles {
         return sealed.isEmpty()
                 ? Pem.key(text)
                 : Pem.key(seal.open(sealed.get())
-                        .orElseThrow(() -> new TrustException("the private key is encrypted with a data key that is not available")));
+                        .orElseThrow(() -> new TrustException(
+                                "the private key is encrypted with a data key that is not available")));
     }
 
     /**

@@ -40,7 +40,8 @@ public sealed interface CertificateHolder permits Subject, Operator, DockerApiSe
                 case Subject.WORKER ->
                     new Subject(new NodeId(own), Node.Role.WORKER, Subject.incarnation(own, certificate), cluster);
                 case Operator.UNIT -> new Operator(new ClientId(own), cluster);
-                case DockerApiServerSubject.UNIT -> new DockerApiServerSubject(new NodeId(own), DockerApiServerSubject.names(certificate), cluster);
+                case DockerApiServerSubject.UNIT ->
+                    new DockerApiServerSubject(new NodeId(own), DockerApiServerSubject.names(certificate), cluster);
                 default -> throw new TrustException("not a node or client certificate: " + name);
             };
         } catch (InvalidNameException | CertificateParsingException | IllegalArgumentException e) {

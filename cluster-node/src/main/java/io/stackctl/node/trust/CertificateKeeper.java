@@ -26,9 +26,11 @@ public final class CertificateKeeper implements AutoCloseable {
         return EXPIRED
                 + switch (role) {
                     case WORKER ->
-                        "To replace them, rejoin: stackctl swarm join --token TOKEN MANAGER:2377. The node keeps its " + "identity, and its containers keep running.";
+                        "To replace them, rejoin: stackctl swarm join --token TOKEN MANAGER:2377. The node keeps its "
+                                + "identity, and its containers keep running.";
                     case MANAGER ->
-                        "This manager issues itself a new certificate. If that fails, see its log for the cause, then " + "rejoin with a manager token or, if no manager is left, run: stackctl cluster recover";
+                        "This manager issues itself a new certificate. If that fails, see its log for the cause, then "
+                                + "rejoin with a manager token or, if no manager is left, run: stackctl cluster recover";
                 };
     }
 

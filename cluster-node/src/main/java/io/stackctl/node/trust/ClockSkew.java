@@ -33,6 +33,7 @@ public record ClockSkew(Instant here, Instant there, Duration blur) {
     }
 
     public String sentence() {
-        return "this host's clock reads " + here.truncatedTo(ChronoUnit.SECONDS) + ", but the manager's reads " + there.truncatedTo(ChronoUnit.SECONDS);
+        return "this host's clock reads " + here.truncatedTo(ChronoUnit.SECONDS) + ", but the manager's reads "
+                + there.truncatedTo(ChronoUnit.SECONDS);
     }
 }

@@ -46,8 +46,8 @@ final class ClusterRoots extends X509ExtendedTrustManager {
         try {
             var subject = CertificateHolder.of(chain[0]);
             if (!subject.cluster().equals(cluster)) {
-                throw new CertificateException(
-                        "the certificate belongs to cluster " + subject.cluster() + ", but this node belongs to cluster " + cluster);
+                throw new CertificateException("the certificate belongs to cluster " + subject.cluster()
+                        + ", but this node belongs to cluster " + cluster);
             }
             return subject;
         } catch (TrustException e) {

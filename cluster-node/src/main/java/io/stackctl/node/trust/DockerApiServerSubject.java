@@ -19,7 +19,11 @@ public record DockerApiServerSubject(NodeId node, List<String> names, ClusterId 
     static final String UNIT = "docker-api";
 
     public DockerApiServerSubject {
-        names = names.stream().map(DockerApiServerSubject::canonical).distinct().sorted().toList();
+        names = names.stream()
+                .map(DockerApiServerSubject::canonical)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     static boolean isAddress(String name) {

@@ -62,7 +62,8 @@ public final class ExternalAuthority implements Issuer {
                     ? Optional.empty()
                     : Optional.of(new ExternalAuthority(urls, root, crossSigned, own, trust.believed()));
         } catch (TrustException e) {
-            throw new IllegalStateException("the cluster's root certificate is invalid, although it was validated before it was stored", e);
+            throw new IllegalStateException(
+                    "the cluster's root certificate is invalid, although it was validated before it was stored", e);
         }
     }
 
@@ -81,8 +82,9 @@ public final class ExternalAuthority implements Issuer {
     /** Rejects a root that differs from the root to sign for. Both are PEM; nothing is compared if either is empty. */
     public static void check(String url, String root, String signedFor) throws TrustException {
         if (!root.isEmpty() && !signedFor.isEmpty() && !Pem.certificates(root).equals(Pem.certificates(signedFor))) {
-            throw new TrustException(
-                    "the cacert= of external CA " + url + " differs from the root certificate that it would sign for. To make it the swarm's root, run: " + "swarm ca --rotate --ca-cert FILE --external-ca ...");
+            throw new TrustException("the cacert= of external CA " + url
+                    + " differs from the root certificate that it would sign for. To make it the swarm's root, run: "
+                    + "swarm ca --rotate --ca-cert FILE --external-ca ...");
         }
     }
 
@@ -127,7 +129,8 @@ public final class ExternalAuthority implements Issuer {
         body.put("profile", PROFILE_OF_AUTHORITIES);
         var made = Pem.certificates(asked(body)).getFirst();
         if (!made.getPublicKey().equals(next.getPublicKey()) || made.getBasicConstraints() < 0) {
-            throw new TrustException("the external CA did not sign the new root as a CA certificate; its \"" + PROFILE_OF_AUTHORITIES + "\" profile must issue CA certificates");
+            throw new TrustException("the external CA did not sign the new root as a CA certificate; its \""
+                    + PROFILE_OF_AUTHORITIES + "\" profile must issue CA certificates");
         }
         return Pem.certificates(List.of(made));
     }
@@ -143,7 +146,9 @@ public final class ExternalAuthority implements Issuer {
             ClusterRoots.paths(root).checkClientTrusted(certificates.toArray(X509Certificate[]::new), "UNKNOWN");
         } catch (CertificateException e) {
             throw new TrustException(
-                    "the external CA issued a certificate that does not chain to the swarm's root certificate: " + e.getMessage(), e);
+                    "the external CA issued a certificate that does not chain to the swarm's root certificate: "
+                            + e.getMessage(),
+                    e);
         }
     }
 

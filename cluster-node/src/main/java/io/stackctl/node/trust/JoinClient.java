@@ -155,8 +155,8 @@ public final class JoinClient {
         }
         wish.token().checkRoot(root.pem);
         if (root.skew.breaksTrust()) {
-            throw new TrustException(
-                    root.skew.sentence() + ": certificates would be invalid on one of the hosts; synchronize their clocks");
+            throw new TrustException(root.skew.sentence()
+                    + ": certificates would be invalid on one of the hosts; synchronize their clocks");
         }
         var request = SigningRequest.create();
         try {
@@ -236,8 +236,7 @@ public final class JoinClient {
     }
 
     private static TrustException unreachable(PeerAddress manager, StatusRuntimeException failure) {
-        return new TrustException(
-                "cannot reach manager " + manager + ": " + sentence(failure.getStatus()), failure);
+        return new TrustException("cannot reach manager " + manager + ": " + sentence(failure.getStatus()), failure);
     }
 
     private static String sentence(Status status) {

@@ -101,7 +101,8 @@ public final class RootRotationStart {
 
     private ExternalAuthority oldOutside() throws TrustException {
         return ExternalAuthority.of(trust.with(Optional.empty()), own)
-                .orElseThrow(
-                        () -> new TrustException("cannot cross-sign the new root certificate: the swarm has neither the current root's key nor " + "an external CA for it; see swarm update --external-ca"));
+                .orElseThrow(() -> new TrustException(
+                        "cannot cross-sign the new root certificate: the swarm has neither the current root's key nor "
+                                + "an external CA for it; see swarm update --external-ca"));
     }
 }

@@ -32,7 +32,8 @@ final class Roots {
             throw new TrustException("the certificate is not a CA certificate (CA:TRUE is missing)");
         }
         if (root.getNotAfter().toInstant().isBefore(now.plus(LEAST_LIFE))) {
-            throw new TrustException("the root certificate must be valid for at least one more year, but expires at " + root.getNotAfter().toInstant());
+            throw new TrustException("the root certificate must be valid for at least one more year, but expires at "
+                    + root.getNotAfter().toInstant());
         }
         return root;
     }

@@ -49,9 +49,12 @@ public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cl
         return switch (CertificateHolder.of(certificate)) {
             case Subject node -> node;
             case Operator operator ->
-                throw new TrustException("expected a node certificate, but this is client certificate " + operator.id());
+                throw new TrustException(
+                        "expected a node certificate, but this is client certificate " + operator.id());
             case DockerApiServerSubject server ->
-                throw new TrustException("expected a node certificate, but this is the Docker API server certificate of node " + server.node());
+                throw new TrustException(
+                        "expected a node certificate, but this is the Docker API server certificate of node "
+                                + server.node());
         };
     }
 

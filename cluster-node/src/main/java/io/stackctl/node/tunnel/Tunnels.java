@@ -125,7 +125,9 @@ public final class Tunnels implements NetworkJoiner {
             if (encrypted) {
                 var way = way().orElseThrow();
                 if (awaitsAddress()) {
-                    throw new IOException("no interface has " + own(way) + ", this node's last known address; encrypted networks are unavailable until that address " + "returns or a manager is reachable");
+                    throw new IOException("no interface has " + own(way)
+                            + ", this node's last known address; encrypted networks are unavailable until that address "
+                            + "returns or a manager is reachable");
                 }
                 int mtu = WireguardDevice.mtu(underlayMtu(), device.mtu());
                 wireguard.hold(ip.get(), own(way), way.wireguardPort(), mtu);
@@ -330,8 +332,7 @@ public final class Tunnels implements NetworkJoiner {
                 }
             }
             if (!whole) {
-                LOG.warn(
-                        "another program changed the overlay network interfaces; restoring them");
+                LOG.warn("another program changed the overlay network interfaces; restoring them");
                 followAll(latest.get());
             }
         } catch (IOException failure) {
@@ -385,7 +386,10 @@ public final class Tunnels implements NetworkJoiner {
                 ReturnRoutes.removeAll(ip.orElseThrow());
             }
         } catch (IOException failure) {
-            LOG.warn("cannot remove the interface {} of a network that this node has left: {}", device, failure.getMessage());
+            LOG.warn(
+                    "cannot remove the interface {} of a network that this node has left: {}",
+                    device,
+                    failure.getMessage());
         }
     }
 

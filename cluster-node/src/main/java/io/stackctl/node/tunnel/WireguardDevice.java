@@ -192,8 +192,9 @@ final class WireguardDevice {
     }
 
     private static IOException taken(int listen) {
-        return new IOException(
-                "cannot bind UDP port " + listen + " for encrypted networks; another program on this host may be using it. Choose another port " + "for all nodes with \"stackctl swarm update --wireguard-port\"");
+        return new IOException("cannot bind UDP port " + listen
+                + " for encrypted networks; another program on this host may be using it. Choose another port "
+                + "for all nodes with \"stackctl swarm update --wireguard-port\"");
     }
 
     private static void give(HostProgram wg, WireguardKey key, int listen) throws IOException {

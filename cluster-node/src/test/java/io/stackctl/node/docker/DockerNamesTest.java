@@ -38,8 +38,8 @@ class DockerNamesTest {
 
     @Test
     void theMacAddressFollowsFromTheAddress() {
-        var endpoint =
-                new ContainerDefinition.Endpoint("n", Ipv4Address.parse("10.0.255.7").orElseThrow(), Immutable.emptyMap());
+        var endpoint = new ContainerDefinition.Endpoint(
+                "n", Ipv4Address.parse("10.0.255.7").orElseThrow(), Immutable.emptyMap());
 
         assertThat(endpoint.mac()).isEqualTo("02:42:0a:00:ff:07");
     }

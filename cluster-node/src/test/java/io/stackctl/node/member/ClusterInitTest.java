@@ -30,7 +30,8 @@ class ClusterInitTest {
         return read(request, false);
     }
 
-    private static InitializeCluster read(InitClusterRequest.Builder request, boolean besideSwarm) throws StatusException {
+    private static InitializeCluster read(InitClusterRequest.Builder request, boolean besideSwarm)
+            throws StatusException {
         var address = new PeerAddress("127.0.0.1", PeerAddress.DEFAULT_PORT);
         var identity = new NodeIdentity(new ClusterId("c"), new NodeId("n"), 1, address, address);
         return ClusterInit.read(request.build(), new RequestId("r"), identity, besideSwarm);

@@ -61,6 +61,7 @@ class DrainingTasksTest {
         var elsewhere = Ipv6Address.parse("fd00::6").orElseThrow();
         assertThat(DrainingTasks.between(ipv6(here, here), ipv6(here, elsewhere)))
                 .containsExactly(InetAddress.ofLiteral("fd00::5"));
-        assertThat(DrainingTasks.between(ipv6(here, elsewhere), ipv6(here, here))).isEmpty();
+        assertThat(DrainingTasks.between(ipv6(here, elsewhere), ipv6(here, here)))
+                .isEmpty();
     }
 }

@@ -12,7 +12,8 @@ class ForwardingDetectorTest {
     /** The last one stays. */
     private static Forwarding found(Optional<Forwarding> before, Forwarding... rules) {
         var next = new ArrayDeque<>(List.of(rules));
-        return new ForwardingDetector(() -> next.size() > 1 ? next.remove() : next.element(), Duration.ZERO).look(before);
+        return new ForwardingDetector(() -> next.size() > 1 ? next.remove() : next.element(), Duration.ZERO)
+                .look(before);
     }
 
     @Test

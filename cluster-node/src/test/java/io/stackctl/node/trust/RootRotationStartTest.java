@@ -18,7 +18,8 @@ class RootRotationStartTest {
     private final Trust trust = old.trust(Trust.CERTIFICATE_LIFE);
 
     private Trust begin(Trust from, String root, String key, String... urls) throws TrustException {
-        return new RootRotationStart(from, Optional.empty(), now).begin(new RootRotationStart.RotationTarget(root, key, List.of(urls)));
+        return new RootRotationStart(from, Optional.empty(), now)
+                .begin(new RootRotationStart.RotationTarget(root, key, List.of(urls)));
     }
 
     private static String key(Authority authority) throws TrustException {

@@ -133,7 +133,8 @@ public final class PlanCodec {
             case PLAN_ACTION_KEEP -> new PlanStep.Keep(subject, PlanStep.Keep.Reason.LEFT_FILE);
             case PLAN_ACTION_UNCHANGED -> new PlanStep.Keep(subject, PlanStep.Keep.Reason.UNCHANGED);
             case PLAN_ACTION_REMOVE -> new PlanStep.Remove(subject, message.getTasks(), PlanStep.Remove.Reason.PRUNED);
-            case PLAN_ACTION_UNSPECIFIED, UNRECOGNIZED -> throw DecodeException.fromNewerVersion("an unknown plan step");
+            case PLAN_ACTION_UNSPECIFIED, UNRECOGNIZED ->
+                throw DecodeException.fromNewerVersion("an unknown plan step");
         };
     }
 

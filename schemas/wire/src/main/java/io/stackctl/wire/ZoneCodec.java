@@ -33,7 +33,9 @@ final class ZoneCodec {
         for (var zone : message.getZonesList()) {
             var names = new TreeMap<String, List<Ipv4Address>>();
             for (var name : zone.getNamesList()) {
-                names.put(name.getName(), List.copyOf(Decoding.each(name.getAddressesList(), DesiredNodeStateCodec::address)));
+                names.put(
+                        name.getName(),
+                        List.copyOf(Decoding.each(name.getAddressesList(), DesiredNodeStateCodec::address)));
             }
             var hosts = Table.<Ipv4Address, DnsHost>empty();
             for (var host : DnsHostCodec.fromMessages(zone.getHostsList()).entrySet()) {

@@ -20,7 +20,8 @@ public final class BackupFeed implements AutoCloseable {
             var first = call.read();
             if (first == null || !first.hasLabel()) {
                 throw new ClusterException(
-                        ClusterException.Reason.OTHER, "the manager did not send the description of the backup's contents");
+                        ClusterException.Reason.OTHER,
+                        "the manager did not send the description of the backup's contents");
             }
             return DisasterRecoveryClient.label(first.getLabel());
         } catch (StatusException failure) {

@@ -74,7 +74,9 @@ public final class CertificateClient {
 
         Issued issued(IssueClientCertificateReply reply) throws DecodeException {
             var client = TrustCodec.client(reply.getClient());
-            var heading = "Client certificate " + client.name() + " (" + client.id() + ") of swarm " + reply.getClusterId() + ", valid until " + client.expires() + ". This file grants full control of the swarm: protect it like a root SSH key.";
+            var heading = "Client certificate " + client.name() + " (" + client.id() + ") of swarm "
+                    + reply.getClusterId() + ", valid until " + client.expires()
+                    + ". This file grants full control of the swarm: protect it like a root SSH key.";
             return new Issued(
                     client,
                     reply.getClusterId(),

@@ -73,7 +73,9 @@ public final class ClientCertificate {
                     case PemBlock.KEY ->
                         key = Optional.of(
                                 KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(block.bytes())));
-                    default -> throw refused(where + " is not a client certificate: it contains a PEM block of type " + block.label());
+                    default ->
+                        throw refused(where + " is not a client certificate: it contains a PEM block of type "
+                                + block.label());
                 }
             }
         } catch (GeneralSecurityException | IllegalArgumentException damaged) {
@@ -81,11 +83,13 @@ public final class ClientCertificate {
         }
         if (key.isEmpty() || chain.isEmpty() || roots.isEmpty()) {
             throw refused(
-                    where + " is not a client certificate: it must contain a certificate, its key and the swarm's root " + "certificate, as written by stackctl swarm client create");
+                    where + " is not a client certificate: it must contain a certificate, its key and the swarm's root "
+                            + "certificate, as written by stackctl swarm client create");
         }
         var read = new ClientCertificate(key.get(), chain, roots);
         if (!read.part("OU").equals(UNIT)) {
-            throw refused(where + " contains a certificate that was not issued to a client: " + chain.getFirst().getSubjectX500Principal().getName());
+            throw refused(where + " contains a certificate that was not issued to a client: "
+                    + chain.getFirst().getSubjectX500Principal().getName());
         }
         return read;
     }
@@ -111,7 +115,9 @@ public final class ClientCertificate {
     /** Throws if the certificate has expired. */
     void checkHolds(String where, Instant now) throws ClusterException {
         if (!now.isBefore(expires())) {
-            throw refused("the client certificate " + where + " expired at " + expires() + "; this host's clock reads " + now.truncatedTo(java.time.temporal.ChronoUnit.SECONDS) + ". Create a new certificate with: stackctl swarm client create");
+            throw refused("the client certificate " + where + " expired at " + expires() + "; this host's clock reads "
+                    + now.truncatedTo(java.time.temporal.ChronoUnit.SECONDS)
+                    + ". Create a new certificate with: stackctl swarm client create");
         }
     }
 

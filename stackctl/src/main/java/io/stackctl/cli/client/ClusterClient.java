@@ -68,9 +68,12 @@ public final class ClusterClient implements AutoCloseable {
             }
             case HostAddress.Tcp there -> {
                 var file = there.certificate()
-                        .orElseThrow(() -> new ClusterException(
-                                ClusterException.Reason.REFUSED,
-                                there + " requires a client certificate: specify its file with --certificate or " + "$STACKCTL_CERTIFICATE. An operator can create one with: stackctl swarm client create"));
+                        .orElseThrow(
+                                () -> new ClusterException(
+                                        ClusterException.Reason.REFUSED,
+                                        there
+                                                + " requires a client certificate: specify its file with --certificate or "
+                                                + "$STACKCTL_CERTIFICATE. An operator can create one with: stackctl swarm client create"));
                 var own = ClientCertificate.read(file);
                 own.checkHolds(file.toString(), Instant.now());
                 var first = FirstReachableManager.of(ManagerAddressCache.candidates(there), TcpConnection::probe);

@@ -102,7 +102,8 @@ public final class ContainerClient {
             }
             return new Usage(message.getNanos(), tasks);
         } catch (InvalidProtocolBufferException unreadable) {
-            throw new ClusterException(ClusterException.Reason.OTHER, "cannot decode the resource usage that a node reported");
+            throw new ClusterException(
+                    ClusterException.Reason.OTHER, "cannot decode the resource usage that a node reported");
         }
     }
 }

@@ -21,7 +21,8 @@ public record DaemonHint(Path data, Path root) {
     public String text() {
         return Files.exists(data.resolve("node.properties"))
                 ? "This host is still a member of a swarm. Start its daemon with: " + command()
-                : "Start it with \"stackctl swarm init\", or with \"stackctl swarm join\" to add this host to " + "an existing swarm";
+                : "Start it with \"stackctl swarm init\", or with \"stackctl swarm join\" to add this host to "
+                        + "an existing swarm";
     }
 
     /** Returns the command that restarts the daemon of a swarm member. */

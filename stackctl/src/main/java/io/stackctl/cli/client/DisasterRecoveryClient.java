@@ -117,7 +117,8 @@ public final class DisasterRecoveryClient {
         var reply = call.read();
         if (reply == null) {
             throw new ClusterException(
-                    ClusterException.Reason.OTHER, "the daemon ended the restore without a response; check its log for the cause");
+                    ClusterException.Reason.OTHER,
+                    "the daemon ended the restore without a response; check its log for the cause");
         }
         return reply;
     }

@@ -41,7 +41,9 @@ final class GrpcErrors {
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             return "the daemon is older than this CLI and does not support this request; upgrade the daemon";
         }
-        return description == null || description.isBlank() ? "the daemon responded with status " + status.getCode() : description;
+        return description == null || description.isBlank()
+                ? "the daemon responded with status " + status.getCode()
+                : description;
     }
 
     private static Optional<Problem> problem(@Nullable Metadata trailers) {

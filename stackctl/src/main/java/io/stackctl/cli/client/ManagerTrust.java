@@ -58,7 +58,10 @@ final class ManagerTrust extends X509ExtendedTrustManager {
             }
             throw new UntrustedServerException(
                     Reason.REFUSED,
-                    host + " is not trusted: its certificate is invalid or does not chain to the root certificate in the " + "client certificate file. If the swarm's root certificate was rotated, create a new client " + "certificate with: stackctl swarm client create (" + stranger.getMessage() + ")");
+                    host
+                            + " is not trusted: its certificate is invalid or does not chain to the root certificate in the "
+                            + "client certificate file. If the swarm's root certificate was rotated, create a new client "
+                            + "certificate with: stackctl swarm client create (" + stranger.getMessage() + ")");
         }
         if (!said.equals(cluster)) {
             throw other();
@@ -71,13 +74,15 @@ final class ManagerTrust extends X509ExtendedTrustManager {
                             + ")");
         }
         if (!unit.equals(MANAGER)) {
-            throw new UntrustedServerException(Reason.REFUSED, host + " is not a swarm manager: its certificate has the role " + unit);
+            throw new UntrustedServerException(
+                    Reason.REFUSED, host + " is not a swarm manager: its certificate has the role " + unit);
         }
     }
 
     private UntrustedServerException other() {
         return new UntrustedServerException(
-                Reason.REFUSED, host + " does not belong to swarm " + cluster + ", which issued the client certificate");
+                Reason.REFUSED,
+                host + " does not belong to swarm " + cluster + ", which issued the client certificate");
     }
 
     @Override

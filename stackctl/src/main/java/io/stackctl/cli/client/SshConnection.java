@@ -120,11 +120,14 @@ final class SshConnection implements AutoCloseable {
             if (!process.isAlive() && process.exitValue() == NOT_FOUND) {
                 throw new ClusterException(
                         Reason.UNREACHABLE,
-                        "ssh connected, but stackctl was not found on the remote host: non-interactive ssh commands " + "read no shell profile and have a minimal PATH. Link stackctl into that PATH, for example: ln " + "-s /path/to/stackctl /usr/local/bin/stackctl");
+                        "ssh connected, but stackctl was not found on the remote host: non-interactive ssh commands "
+                                + "read no shell profile and have a minimal PATH. Link stackctl into that PATH, for example: ln "
+                                + "-s /path/to/stackctl /usr/local/bin/stackctl");
             }
             throw new ClusterException(
                     Reason.UNREACHABLE,
-                    String.join(" ", command) + " did not reach a daemon" + (process.isAlive() ? "" : ": it exited with code " + process.exitValue()));
+                    String.join(" ", command) + " did not reach a daemon"
+                            + (process.isAlive() ? "" : ": it exited with code " + process.exitValue()));
         }
         said.unread(byteHeard);
         return new Link(process, said);
@@ -138,7 +141,8 @@ final class SshConnection implements AutoCloseable {
         } catch (TimeoutException late) {
             process.destroy();
             throw new ClusterException(
-                    Reason.UNREACHABLE, "no response from the daemon over ssh within " + Limits.SSH_ANSWER.toSeconds() + " s");
+                    Reason.UNREACHABLE,
+                    "no response from the daemon over ssh within " + Limits.SSH_ANSWER.toSeconds() + " s");
         } catch (ExecutionException impossible) {
             throw new IllegalStateException("unexpected failure while reading the first byte from ssh", impossible);
         }

@@ -46,11 +46,13 @@ final class TcpConnection {
         return switch (failure) {
             case UnknownHostException _ -> "no such host";
             case SocketTimeoutException _ ->
-                "no response within " + Limits.TCP_CONNECT.toSeconds() + " s. Check that the host is up and that no firewall blocks the port";
+                "no response within " + Limits.TCP_CONNECT.toSeconds()
+                        + " s. Check that the host is up and that no firewall blocks the port";
             default -> {
                 String reason = String.valueOf(failure.getMessage());
                 yield reason.toLowerCase(Locale.ROOT).contains("refused")
-                        ? "connection refused. Check that the node is a manager, that its daemon is running, and that " + "the port is correct (default: 2377)"
+                        ? "connection refused. Check that the node is a manager, that its daemon is running, and that "
+                                + "the port is correct (default: 2377)"
                         : reason;
             }
         };

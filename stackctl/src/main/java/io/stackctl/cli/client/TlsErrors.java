@@ -27,7 +27,9 @@ final class TlsErrors {
                     && String.valueOf(cause.getMessage()).contains("fatal alert")) {
                 return Optional.of(new ClusterException(
                         Reason.REFUSED,
-                        "the manager rejected the client certificate: either it has expired according to the " + "manager's clock, or the swarm's root certificate was rotated after it was issued. Create a " + "new certificate with: stackctl swarm client create (" + cause.getMessage() + ")"));
+                        "the manager rejected the client certificate: either it has expired according to the "
+                                + "manager's clock, or the swarm's root certificate was rotated after it was issued. Create a "
+                                + "new certificate with: stackctl swarm client create (" + cause.getMessage() + ")"));
             }
         }
         return notServed(status);
@@ -42,9 +44,11 @@ final class TlsErrors {
                 sentence.contains(DAEMON)
                         ? new ClusterException(
                                 Reason.REFUSED,
-                                "this command acts on the daemon's host and is not available over TCP: run it on that host, " + "or use --host ssh://[USER@]HOST")
+                                "this command acts on the daemon's host and is not available over TCP: run it on that host, "
+                                        + "or use --host ssh://[USER@]HOST")
                         : new ClusterException(
                                 Reason.NO_CLUSTER,
-                                "the daemon does not support this request: its node is not currently a manager, or the daemon " + "is older than this CLI"));
+                                "the daemon does not support this request: its node is not currently a manager, or the daemon "
+                                        + "is older than this CLI"));
     }
 }

@@ -132,7 +132,8 @@ final class WaitNotice implements ClientInterceptor {
         }
         return Optional.of((majority
                         ? "waiting: the managers are electing a leader"
-                        : "waiting: the swarm has no quorum, only " + (all - silent.size()) + " of " + all + " managers are responding")
+                        : "waiting: the swarm has no quorum, only " + (all - silent.size()) + " of " + all
+                                + " managers are responding")
                 + (silent.isEmpty() ? "" : ". No response from " + named(silent))
                 + ". Still trying");
     }

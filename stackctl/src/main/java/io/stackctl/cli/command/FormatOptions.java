@@ -10,8 +10,8 @@ public final class FormatOptions {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description =
-                    "Format output: table, 'table TEMPLATE', json (one object per line), raw (where supported), " + "or a Go template")
+            description = "Format output: table, 'table TEMPLATE', json (one object per line), raw (where supported), "
+                    + "or a Go template")
     public String format = "";
 
     @Option(

@@ -17,15 +17,16 @@ public final class GlobalOptions {
             names = {"-H", "--host"},
             scope = ScopeType.INHERIT,
             paramLabel = "ADDRESS",
-            description =
-                    "Daemon to connect to: unix:///PATH, ssh://[USER@]HOST or tcp://HOST[:2377] (default: " + "$STACKCTL_HOST, or the context's host)")
+            description = "Daemon to connect to: unix:///PATH, ssh://[USER@]HOST or tcp://HOST[:2377] (default: "
+                    + "$STACKCTL_HOST, or the context's host)")
     public String host = "";
 
     @Option(
             names = "--context",
             scope = ScopeType.INHERIT,
             paramLabel = "CONTEXT",
-            description = "Name of the context to use (default: $STACKCTL_CONTEXT, or the context set with \"stackctl " + "context use\")")
+            description = "Name of the context to use (default: $STACKCTL_CONTEXT, or the context set with \"stackctl "
+                    + "context use\")")
     public String context = "";
 
     @Option(
@@ -46,8 +47,7 @@ public final class GlobalOptions {
     @Option(
             names = "--stale",
             scope = ScopeType.INHERIT,
-            description =
-                    "Read the manager's local state, even without a quorum, and report how old it is")
+            description = "Read the manager's local state, even without a quorum, and report how old it is")
     boolean stale;
 
     /** Resolves the daemon's address from the command line, then the environment, then {@code context use}. */
@@ -96,6 +96,7 @@ public final class GlobalOptions {
 
     public static HostAddress parsed(String text) throws CommandException {
         return HostAddress.parse(text)
-                .orElseThrow(() -> CommandException.error("invalid host " + text + ": expected unix:///path/to/daemon.sock, ssh://[USER@]HOST[:PORT] or tcp://HOST[:PORT]"));
+                .orElseThrow(() -> CommandException.error("invalid host " + text
+                        + ": expected unix:///path/to/daemon.sock, ssh://[USER@]HOST[:PORT] or tcp://HOST[:PORT]"));
     }
 }

@@ -65,8 +65,8 @@ public final class NamedContexts {
             throw CommandException.error("cannot read " + file(name) + ": " + damaged.getMessage());
         }
         var host = HostAddress.parse(properties.getProperty("host", ""))
-                .orElseThrow(
-                        () -> CommandException.error(file(name) + " has no valid host: remove the context and create it again"));
+                .orElseThrow(() -> CommandException.error(
+                        file(name) + " has no valid host: remove the context and create it again"));
         return new NamedContext(name, properties.getProperty("description", ""), withCertificate(name, host));
     }
 
@@ -113,7 +113,8 @@ public final class NamedContexts {
             throw CommandException.error("context \"" + name + "\" already exists");
         }
         if (names().size() >= Limits.CONTEXTS) {
-            throw CommandException.error("the limit of " + Limits.CONTEXTS + " contexts has been reached; remove some with stackctl context rm");
+            throw CommandException.error("the limit of " + Limits.CONTEXTS
+                    + " contexts has been reached; remove some with stackctl context rm");
         }
     }
 

@@ -7,7 +7,8 @@ import picocli.CommandLine.Option;
 final class CompatOption {
     @Option(
             names = "--compat",
-            description = "Read the files exactly as docker stack does, without stackctl's additional checks and features")
+            description =
+                    "Read the files exactly as docker stack does, without stackctl's additional checks and features")
     private boolean compat;
 
     Reading chosen() {

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl convert -c docker-compose.yml demo",
             "  stackctl convert --compat -c docker-compose.yml demo",
             "",
-            "The IDs of secrets and configs are placeholders, because a cluster assigns them. The output " + "includes the contents of secrets and configs."
+            "The IDs of secrets and configs are placeholders, because a cluster assigns them. The output "
+                    + "includes the contents of secrets and configs."
         })
 public final class ConvertCommand implements Callable<Integer> {
     private final CommandContext context;

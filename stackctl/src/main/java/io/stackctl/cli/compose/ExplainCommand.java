@@ -19,7 +19,10 @@ import picocli.CommandLine.Parameters;
 public final class ExplainCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "CODE", arity = "0..1", description = "Diagnostic code, such as unknown-key in error[unknown-key]; omit it to list all codes")
+    @Parameters(
+            paramLabel = "CODE",
+            arity = "0..1",
+            description = "Diagnostic code, such as unknown-key in error[unknown-key]; omit it to list all codes")
     private String code = "";
 
     public ExplainCommand(CommandContext context) {

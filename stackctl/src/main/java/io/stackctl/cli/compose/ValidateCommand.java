@@ -23,12 +23,16 @@ import picocli.CommandLine.Parameters;
             "  stackctl validate -c docker-compose.yml",
             "  stackctl validate --strict -o json -c docker-compose.yml demo",
             "",
-            "Exit codes: 0 no errors; 1 errors, or warnings with --strict. Run 'stackctl explain CODE' " + "for details on a diagnostic."
+            "Exit codes: 0 no errors; 1 errors, or warnings with --strict. Run 'stackctl explain CODE' "
+                    + "for details on a diagnostic."
         })
 public final class ValidateCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(paramLabel = "STACK", arity = "0..1", description = "Name of the stack (default: the name in the compose file)")
+    @Parameters(
+            paramLabel = "STACK",
+            arity = "0..1",
+            description = "Name of the stack (default: the name in the compose file)")
     private String stack = "";
 
     @Mixin

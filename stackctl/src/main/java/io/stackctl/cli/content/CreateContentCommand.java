@@ -37,7 +37,10 @@ public final class CreateContentCommand implements Callable<Integer> {
             description = "Labels to set")
     private List<String> labels = new ArrayList<>();
 
-    @Option(names = "--template-driver", paramLabel = "DRIVER", description = "Template driver for expanding the content; only golang is supported")
+    @Option(
+            names = "--template-driver",
+            paramLabel = "DRIVER",
+            description = "Template driver for expanding the content; only golang is supported")
     private String templateDriver = "";
 
     @Option(
@@ -54,7 +57,8 @@ public final class CreateContentCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (!driver.isEmpty()) {
-            throw CommandException.error("secret driver " + driver + " is not available: secrets are kept in the cluster's own encrypted store; omit --driver");
+            throw CommandException.error("secret driver " + driver
+                    + " is not available: secrets are kept in the cluster's own encrypted store; omit --driver");
         }
         Bytes content = read();
         int tooLarge = switch (kind) {

@@ -2,9 +2,9 @@ package io.stackctl.cli.content;
 
 import io.stackctl.cli.client.ContentKind;
 import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.RemovalOutput;
+import io.stackctl.cli.command.SpecCustomizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

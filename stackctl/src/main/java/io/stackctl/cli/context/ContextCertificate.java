@@ -25,7 +25,8 @@ public final class ContextCertificate {
             names = "--certificate-from",
             paramLabel = "ADDRESS",
             description =
-                    "Request a client certificate from this manager, e.g. ssh://root@manager1; the private key is " + "generated locally")
+                    "Request a client certificate from this manager, e.g. ssh://root@manager1; the private key is "
+                            + "generated locally")
     private String from = "";
 
     @Mixin
@@ -40,7 +41,8 @@ public final class ContextCertificate {
         }
         if ((file || !from.isEmpty())
                 && host.map(address -> !(address instanceof HostAddress.Tcp)).orElse(false)) {
-            throw CommandException.error("a client certificate applies only to tcp:// hosts, but the host is " + host.get());
+            throw CommandException.error(
+                    "a client certificate applies only to tcp:// hosts, but the host is " + host.get());
         }
     }
 

@@ -78,7 +78,8 @@ public final class ContextRenewal {
             this.context.tell(ContextCertificate.told(issued.get().client()));
             return true;
         } catch (ClusterException failure) {
-            this.context.tell("the client certificate of context " + named.name() + " becomes invalid with the rotation and could not be replaced: " + failure.getMessage());
+            this.context.tell("the client certificate of context " + named.name()
+                    + " becomes invalid with the rotation and could not be replaced: " + failure.getMessage());
             return false;
         }
     }

@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl context create production --host tcp://manager1:2377 --certificate ci.pem",
             "  stackctl context use production",
             "",
-            "The context is stored as a file in $STACKCTL_CONFIG (default: $XDG_CONFIG_HOME/stackctl, or " + "~/.config/stackctl).",
+            "The context is stored as a file in $STACKCTL_CONFIG (default: $XDG_CONFIG_HOME/stackctl, or "
+                    + "~/.config/stackctl).",
             "Its client certificate and key are stored next to it, readable only by the owner."
         })
 public final class CreateContextCommand implements Callable<Integer> {
@@ -55,7 +56,8 @@ public final class CreateContextCommand implements Callable<Integer> {
         var text = certificate.text(context, name);
         if (host instanceof HostAddress.Tcp && text.isEmpty()) {
             throw CommandException.error(
-                    "a tcp:// host needs a client certificate: request one from a manager with --certificate-from " + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
+                    "a tcp:// host needs a client certificate: request one from a manager with --certificate-from "
+                            + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
         }
         context.contexts().create(new NamedContexts.NamedContext(name, description, host), text);
         context.printLine(name);

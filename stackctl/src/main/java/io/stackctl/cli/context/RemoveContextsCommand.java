@@ -44,8 +44,9 @@ public final class RemoveContextsCommand implements Callable<Integer> {
             }
             var certificate = certificate(contexts, name);
             contexts.remove(name);
-            certificate.ifPresent(
-                    own -> context.tell("The local copy of client certificate " + own.id() + " was deleted, but the certificate is valid until " + own.expires() + "; revoke it with stackctl swarm client rm."));
+            certificate.ifPresent(own -> context.tell("The local copy of client certificate " + own.id()
+                    + " was deleted, but the certificate is valid until " + own.expires()
+                    + "; revoke it with stackctl swarm client rm."));
             if (inUse) {
                 contexts.use(NamedContexts.DEFAULT);
             }

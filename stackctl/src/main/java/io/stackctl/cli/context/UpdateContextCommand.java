@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl context update production --certificate-from ssh://root@manager1",
             "  stackctl context update production --host tcp://manager2:2377",
             "",
-            "--renew authenticates with the current certificate, which must still be valid, obtains a new " + "one, and revokes the old one."
+            "--renew authenticates with the current certificate, which must still be valid, obtains a new "
+                    + "one, and revokes the old one."
         })
 public final class UpdateContextCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -61,7 +62,9 @@ public final class UpdateContextCommand implements Callable<Integer> {
         } else {
             var text = certificate.text(context, name);
             if (host instanceof HostAddress.Tcp && text.isEmpty() && !hasCertificate(before)) {
-                throw CommandException.error("a tcp:// host needs a client certificate: request one from a manager with --certificate-from " + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
+                throw CommandException.error(
+                        "a tcp:// host needs a client certificate: request one from a manager with --certificate-from "
+                                + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
             }
             contexts.replace(after, text);
         }

@@ -166,7 +166,11 @@ public final class DashboardServer implements AutoCloseable {
     private void follow(HttpExchange call, Following following)
             throws IOException, ClusterException, InterruptedException {
         if (!streams.tryAcquire()) {
-            send(call, 503, "text/plain; charset=utf-8", "Too many dashboard pages are open. Close some and try again.\n");
+            send(
+                    call,
+                    503,
+                    "text/plain; charset=utf-8",
+                    "Too many dashboard pages are open. Close some and try again.\n");
             return;
         }
         try (var stream = EventStream.open(call)) {

@@ -17,7 +17,9 @@ public final class AddressChecks {
                         CHECK,
                         "network " + network.name() + " (" + network.subnet() + ") has no free address for "
                                 + OverlapChecks.names(network.withoutAddress()),
-                        "the service names resolve to task addresses, so a client that caches an address loses it " + "when the task stops: give the network a larger subnet (ipam in the compose file), or detach " + "services from it"))
+                        "the service names resolve to task addresses, so a client that caches an address loses it "
+                                + "when the task stops: give the network a larger subnet (ipam in the compose file), or detach "
+                                + "services from it"))
                 .toList();
         return full.isEmpty() ? List.of(Finding.ok(CHECK, "no network has run out of virtual IPs")) : full;
     }

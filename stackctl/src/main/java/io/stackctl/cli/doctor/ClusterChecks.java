@@ -65,7 +65,9 @@ public final class ClusterChecks {
         var text = there + " of " + all + " managers are reachable, quorum is " + needed;
         if (nodes.leader().isEmpty()) {
             return Finding.fail(
-                    "managers", "the cluster has no leader", "start the managers that are down; if they are lost for good, see stackctl cluster recover");
+                    "managers",
+                    "the cluster has no leader",
+                    "start the managers that are down; if they are lost for good, see stackctl cluster recover");
         }
         if (there <= needed && all > 1) {
             return Finding.warn(
@@ -75,7 +77,9 @@ public final class ClusterChecks {
         }
         return all == 1
                 ? Finding.warn(
-                        "managers", "the cluster has only one manager", "add two managers (stackctl swarm join-token manager), and take backups")
+                        "managers",
+                        "the cluster has only one manager",
+                        "add two managers (stackctl swarm join-token manager), and take backups")
                 : Finding.ok("managers", text);
     }
 

@@ -70,8 +70,9 @@ public final class ConnectivityChecks {
                 .forEach(trouble -> findings.add(hangs(trouble)));
         troubles(NetworkPath::silent).forEach(trouble -> findings.add(silent(trouble)));
         if (findings.isEmpty()) {
-            findings.add(
-                    Finding.ok(CHECK, "packets, including large ones, pass on all " + found.ways().size() + " network paths"));
+            findings.add(Finding.ok(
+                    CHECK,
+                    "packets, including large ones, pass on all " + found.ways().size() + " network paths"));
         }
         return findings;
     }
@@ -128,8 +129,12 @@ public final class ConnectivityChecks {
                 CHECK,
                 text,
                 in
-                        ? "open the port on " + machine + " to " + addresses(trouble.others()) + ", in both the host's and the provider's firewall"
-                        : "open the port on " + others + " to " + addresses(new TreeSet<>(List.of(trouble.machine()))) + ", and on " + machine + " to those nodes, in both the hosts' and the provider's firewalls; behind NAT, specify an " + "address that the other nodes can reach: swarm join --data-path-addr");
+                        ? "open the port on " + machine + " to " + addresses(trouble.others())
+                                + ", in both the host's and the provider's firewall"
+                        : "open the port on " + others + " to " + addresses(new TreeSet<>(List.of(trouble.machine())))
+                                + ", and on " + machine
+                                + " to those nodes, in both the hosts' and the provider's firewalls; behind NAT, specify an "
+                                + "address that the other nodes can reach: swarm join --data-path-addr");
     }
 
     private Finding small(PathFailures trouble) {
@@ -139,15 +144,23 @@ public final class ConnectivityChecks {
                 .orElseThrow();
         return Finding.fail(
                 CHECK,
-                "packets larger than " + passes + " bytes are lost between " + name(trouble.machine()) + " and " + names(trouble.others()) + ", so connections hang",
-                "the path MTU is only " + (passes + TUNNEL) + " bytes: set the MTU of the network interface of " + name(trouble.machine()) + " to that value and recreate the networks, or give them driver_opts com.docker.network.driver.mtu: \"" + passes + "\" in the compose file");
+                "packets larger than " + passes + " bytes are lost between " + name(trouble.machine()) + " and "
+                        + names(trouble.others()) + ", so connections hang",
+                "the path MTU is only " + (passes + TUNNEL) + " bytes: set the MTU of the network interface of "
+                        + name(trouble.machine())
+                        + " to that value and recreate the networks, or give them driver_opts com.docker.network.driver.mtu: \""
+                        + passes + "\" in the compose file");
     }
 
     private Finding hangs(PathFailures trouble) {
         return Finding.fail(
                 CHECK,
-                "UDP works between " + name(trouble.machine()) + " and " + names(trouble.others()) + ", but TCP does not (" + trouble.ways().getFirst().streamProblem() + ")",
-                "network interfaces of virtual machines can write bad checksums into VXLAN packets; try this on " + name(trouble.machine()) + ": ethtool -K DEVICE tx-checksum-ip-generic off; or change the port for all nodes: swarm " + "update --data-path-port");
+                "UDP works between " + name(trouble.machine()) + " and " + names(trouble.others())
+                        + ", but TCP does not (" + trouble.ways().getFirst().streamProblem() + ")",
+                "network interfaces of virtual machines can write bad checksums into VXLAN packets; try this on "
+                        + name(trouble.machine())
+                        + ": ethtool -K DEVICE tx-checksum-ip-generic off; or change the port for all nodes: swarm "
+                        + "update --data-path-port");
     }
 
     private Finding silent(PathFailures trouble) {
@@ -155,8 +168,12 @@ public final class ConnectivityChecks {
         var others = names(trouble.others());
         return Finding.fail(
                 "encrypted networks",
-                "no traffic passes between " + machine + " and " + others + ": UDP port " + found.wireguardPort() + " is closed between them, or another program is using it",
-                "open the port on " + machine + " to " + addresses(trouble.others()) + ", and on those nodes to " + machine + ", in both the hosts' and the provider's firewalls; \"ss -ulpn\" shows which program is using " + "the port on a host; to change the port for all nodes: swarm update --wireguard-port");
+                "no traffic passes between " + machine + " and " + others + ": UDP port " + found.wireguardPort()
+                        + " is closed between them, or another program is using it",
+                "open the port on " + machine + " to " + addresses(trouble.others()) + ", and on those nodes to "
+                        + machine
+                        + ", in both the hosts' and the provider's firewalls; \"ss -ulpn\" shows which program is using "
+                        + "the port on a host; to change the port for all nodes: swarm update --wireguard-port");
     }
 
     private String addresses(Set<String> ids) {

@@ -23,7 +23,9 @@ public final class DataDirectoryChecks {
     private static final String END = "-----END CERTIFICATE-----";
     private static final String WORKER = "OU=swarm-worker";
     private static final String DAMAGED =
-            "restore the file from a copy; otherwise leave the swarm and join it again. Do that on a " + "manager only while another manager is the leader: if the last manager leaves, all cluster " + "state is lost";
+            "restore the file from a copy; otherwise leave the swarm and join it again. Do that on a "
+                    + "manager only while another manager is the leader: if the last manager leaves, all cluster "
+                    + "state is lost";
 
     private final Path folder;
     private final Instant now;
@@ -43,7 +45,10 @@ public final class DataDirectoryChecks {
             found.add(space(Files.getFileStore(folder).getUsableSpace()));
             found.add(sync());
         } catch (IOException failure) {
-            found.add(Finding.fail(CHECK, "cannot write to " + folder + ": " + failure.getMessage(), "check the disk that holds this directory"));
+            found.add(Finding.fail(
+                    CHECK,
+                    "cannot write to " + folder + ": " + failure.getMessage(),
+                    "check the disk that holds this directory"));
         }
         var key = folder.resolve("raft/key");
         if (Files.exists(key)) {
@@ -83,7 +88,10 @@ public final class DataDirectoryChecks {
         var slow = Duration.ofNanos(took[took.length - 2]);
         var text = "a write with fsync takes " + slow.toMillis() + " ms";
         return slow.compareTo(Limits.SYNC_WARN) > 0
-                ? Finding.warn("disk speed", text, "move " + folder + " to a faster disk: every change to the cluster waits for such a write")
+                ? Finding.warn(
+                        "disk speed",
+                        text,
+                        "move " + folder + " to a faster disk: every change to the cluster waits for such a write")
                 : Finding.ok("disk speed", text);
     }
 
@@ -95,7 +103,8 @@ public final class DataDirectoryChecks {
                     ? Finding.ok("permissions", "only its owner can read the Raft log's encryption key")
                     : Finding.fail("permissions", "other users can access " + key, "chmod 600 " + key);
         } catch (IOException failure) {
-            return Finding.warn("permissions", key + ": " + failure.getMessage(), "check the file's permissions manually");
+            return Finding.warn(
+                    "permissions", key + ": " + failure.getMessage(), "check the file's permissions manually");
         }
     }
 
@@ -127,14 +136,19 @@ public final class DataDirectoryChecks {
                 ? Finding.warn(
                         "certificate",
                         text,
-                        "renewal is overdue, or the certificate lifetime is configured to be short; check the " + "daemon's log for the cause")
+                        "renewal is overdue, or the certificate lifetime is configured to be short; check the "
+                                + "daemon's log for the cause")
                 : Finding.ok("certificate", text);
     }
 
     /** Never advises leaving the swarm: a worker would lose its containers, and the last manager all cluster state. */
     private static String renewal(boolean worker) {
         return worker
-                ? "get a token with `stackctl swarm join-token worker`, then run on this node: stackctl swarm " + "join --token TOKEN MANAGER:2377. The node keeps its identity and its containers"
-                : "keep the daemon running: this manager issues itself a new certificate (if it is locked, " + "after `stackctl swarm unlock`). With an external CA, get a token with `stackctl swarm " + "join-token manager`, then run on this node: stackctl swarm join --token TOKEN MANAGER:2377. " + "Do not leave the swarm: if the last manager leaves, all cluster state is lost";
+                ? "get a token with `stackctl swarm join-token worker`, then run on this node: stackctl swarm "
+                        + "join --token TOKEN MANAGER:2377. The node keeps its identity and its containers"
+                : "keep the daemon running: this manager issues itself a new certificate (if it is locked, "
+                        + "after `stackctl swarm unlock`). With an external CA, get a token with `stackctl swarm "
+                        + "join-token manager`, then run on this node: stackctl swarm join --token TOKEN MANAGER:2377. "
+                        + "Do not leave the swarm: if the last manager leaves, all cluster state is lost";
     }
 }

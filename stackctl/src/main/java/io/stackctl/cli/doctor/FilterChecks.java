@@ -17,16 +17,18 @@ public final class FilterChecks {
             node.description().dataPath().ifPresent(path -> {
                 boolean filters = !path.filter().isEmpty();
                 if (filters && path.ports().equals("nftables")) {
-                    found.add(
-                            Finding.warn(
-                                    CHECK,
-                                    host + " filters incoming traffic (" + path.filter() + "), but traffic to published ports bypasses the filter",
-                                    "to apply its firewall rules to published ports, run on that node: stackctl swarm update " + "--published-ports proxy"));
+                    found.add(Finding.warn(
+                            CHECK,
+                            host + " filters incoming traffic (" + path.filter()
+                                    + "), but traffic to published ports bypasses the filter",
+                            "to apply its firewall rules to published ports, run on that node: stackctl swarm update "
+                                    + "--published-ports proxy"));
                 } else if (!filters && path.ports().equals("proxy")) {
                     found.add(
                             Finding.warn(
                                     CHECK,
-                                    host + " does not filter incoming traffic, but routes published ports through a proxy",
+                                    host
+                                            + " does not filter incoming traffic, but routes published ports through a proxy",
                                     "to let tasks see client addresses, run on that node: stackctl swarm update --published-ports nftables"));
                 }
             });

@@ -16,12 +16,11 @@ public final class HostChecks {
         var found = new ArrayList<Finding>();
         for (var host : hosts) {
             host.taken()
-                    .forEach(
-                            port -> found.add(
-                                    Finding.warn(
-                                            CHECK,
-                                            "on " + host.name() + ", published " + port,
-                                            "that program keeps the port, so no task of the service starts on that node: stop the " + "program, or publish another port")));
+                    .forEach(port -> found.add(Finding.warn(
+                            CHECK,
+                            "on " + host.name() + ", published " + port,
+                            "that program keeps the port, so no task of the service starts on that node: stop the "
+                                    + "program, or publish another port")));
             host.dropping()
                     .forEach(chain -> found.add(Finding.warn(
                             CHECK,
@@ -31,17 +30,23 @@ public final class HostChecks {
                     .filter(time -> time.compareTo(Limits.CLOSE_WAIT) < 0)
                     .ifPresent(time -> found.add(Finding.warn(
                             CHECK,
-                            "the kernel of " + host.name() + " does not support per-connection timeouts: a client that half-closes its connection loses " + "any response that takes longer than " + time.toSeconds() + " s",
-                            "run on that node: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait=" + Limits.CLOSE_WAIT.toSeconds())));
+                            "the kernel of " + host.name()
+                                    + " does not support per-connection timeouts: a client that half-closes its connection loses "
+                                    + "any response that takes longer than " + time.toSeconds() + " s",
+                            "run on that node: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait="
+                                    + Limits.CLOSE_WAIT.toSeconds())));
             host.connectionsRefused()
                     .ifPresent(words -> found.add(Finding.warn(
                             CHECK,
-                            "on " + host.name() + ", connections cannot be moved away from tasks that have left the load balancer: " + words,
+                            "on " + host.name()
+                                    + ", connections cannot be moved away from tasks that have left the load balancer: "
+                                    + words,
                             "run on that node: modprobe nf_conntrack_netlink")));
         }
         return found.isEmpty()
                 ? List.of(Finding.ok(
-                        CHECK, hosts.size() + " of " + nodes + " nodes checked; no port conflicts or blocking rules found"))
+                        CHECK,
+                        hosts.size() + " of " + nodes + " nodes checked; no port conflicts or blocking rules found"))
                 : found;
     }
 }

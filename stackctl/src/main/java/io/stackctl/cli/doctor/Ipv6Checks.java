@@ -24,16 +24,17 @@ public final class Ipv6Checks {
         var found = new ArrayList<Finding>();
         for (var node : nodes) {
             if (!node.hasIpv6()) {
-                found.add(
-                        Finding.warn(
-                                CHECK,
-                                "containers on " + node.description().hostname() + " have no IPv6 address on "
-                                        + OverlapChecks.names(wanting) + ": " + why(node),
-                                "their names resolve to IPv4 addresses, so they remain reachable over IPv4; fix the cause, " + "and new tasks get an IPv6 address"));
+                found.add(Finding.warn(
+                        CHECK,
+                        "containers on " + node.description().hostname() + " have no IPv6 address on "
+                                + OverlapChecks.names(wanting) + ": " + why(node),
+                        "their names resolve to IPv4 addresses, so they remain reachable over IPv4; fix the cause, "
+                                + "and new tasks get an IPv6 address"));
             }
         }
         return found.isEmpty()
-                ? List.of(Finding.ok(CHECK, "all nodes give containers IPv6 addresses on networks that have IPv6 enabled"))
+                ? List.of(Finding.ok(
+                        CHECK, "all nodes give containers IPv6 addresses on networks that have IPv6 enabled"))
                 : found;
     }
 

@@ -29,7 +29,9 @@ public final class KernelChecks {
                                 "mount cgroup2 there; containers cannot start without it"));
         found.add(
                 read(proc.resolve("filesystems")).contains("\toverlay")
-                        ? Finding.ok("overlay", "the kernel supports the overlay file system, which Docker Engine uses for images")
+                        ? Finding.ok(
+                                "overlay",
+                                "the kernel supports the overlay file system, which Docker Engine uses for images")
                         : Finding.warn(
                                 "overlay",
                                 "the kernel does not list the overlay file system",
@@ -56,7 +58,8 @@ public final class KernelChecks {
     private Finding module(String name, String use) {
         return Files.isDirectory(sys.resolve("module").resolve(name))
                 ? Finding.ok(name, "loaded")
-                : Finding.warn(name, "the kernel module is not loaded", "run modprobe " + name + "; " + use + " need it");
+                : Finding.warn(
+                        name, "the kernel module is not loaded", "run modprobe " + name + "; " + use + " need it");
     }
 
     private Finding forwarding() {
@@ -65,7 +68,8 @@ public final class KernelChecks {
                 : Finding.warn(
                         "forwarding",
                         "net.ipv4.ip_forward is off",
-                        "run sysctl net.ipv4.ip_forward=1; containers need it for outbound traffic, and Docker Engine " + "sets it at startup");
+                        "run sysctl net.ipv4.ip_forward=1; containers need it for outbound traffic, and Docker Engine "
+                                + "sets it at startup");
     }
 
     /**
@@ -81,8 +85,10 @@ public final class KernelChecks {
                         "supervisor",
                         "process " + daemon + " is not managed by the stackd.service unit",
                         read(proc.resolve("1/comm")).strip().equals("systemd")
-                                ? "install packaging/systemd/stackd.service; otherwise the daemon is not restarted after a " + "crash or reboot"
-                                : "run stackd under a supervisor; otherwise it stays down after a crash or reboot until you run " + "stackctl swarm init");
+                                ? "install packaging/systemd/stackd.service; otherwise the daemon is not restarted after a "
+                                        + "crash or reboot"
+                                : "run stackd under a supervisor; otherwise it stays down after a crash or reboot until you run "
+                                        + "stackctl swarm init");
     }
 
     private static boolean isEmpty(Path folder) {

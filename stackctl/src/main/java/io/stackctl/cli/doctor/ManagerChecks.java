@@ -66,8 +66,7 @@ public final class ManagerChecks {
         }
         return second.others().isEmpty()
                 ? List.of()
-                : List.of(
-                        Finding.ok("ways", "all " + (second.others().size() + 1) + " managers can reach each other"));
+                : List.of(Finding.ok("ways", "all " + (second.others().size() + 1) + " managers can reach each other"));
     }
 
     private void closed(Diagnosis from, List<Finding> found) {
@@ -109,8 +108,10 @@ public final class ManagerChecks {
         if (!told && Duration.between(at, there).abs().compareTo(Limits.CLOCKS) > 0) {
             found.add(Finding.warn(
                     check,
-                    "its clock read " + there.truncatedTo(ChronoUnit.SECONDS) + " when the clock of " + name(node) + " read " + at.truncatedTo(ChronoUnit.SECONDS),
-                    "synchronize the clocks of both hosts with a time service: certificate checks fail when " + "clocks are 30 minutes apart"));
+                    "its clock read " + there.truncatedTo(ChronoUnit.SECONDS) + " when the clock of " + name(node)
+                            + " read " + at.truncatedTo(ChronoUnit.SECONDS),
+                    "synchronize the clocks of both hosts with a time service: certificate checks fail when "
+                            + "clocks are 30 minutes apart"));
         }
     }
 

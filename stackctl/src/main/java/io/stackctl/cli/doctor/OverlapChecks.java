@@ -31,18 +31,18 @@ public final class OverlapChecks {
             Subnet.parse(network.subnet())
                     .ifPresent(subnet -> nodes.forEach(node -> look(network.name(), subnet, node, found, routes)));
         }
-        routes.forEach(
-                (route, users) -> found.add(
-                        Finding.warn(
-                                CHECK,
-                                "%s %s %s, to which %s %s"
-                                        .formatted(
-                                                names(users.networks),
-                                                users.networks.size() == 1 ? "overlaps" : "overlap",
-                                                route,
-                                                names(users.nodes),
-                                                users.nodes.size() == 1 ? "has a route" : "have a route"),
-                                "nodes that have the network cannot reach the hosts in that range: remove the stack and " + "deploy it again, so that the cluster picks a free subnet if there is one, or set a subnet " + "(ipam in the compose file)")));
+        routes.forEach((route, users) -> found.add(Finding.warn(
+                CHECK,
+                "%s %s %s, to which %s %s"
+                        .formatted(
+                                names(users.networks),
+                                users.networks.size() == 1 ? "overlaps" : "overlap",
+                                route,
+                                names(users.nodes),
+                                users.nodes.size() == 1 ? "has a route" : "have a route"),
+                "nodes that have the network cannot reach the hosts in that range: remove the stack and "
+                        + "deploy it again, so that the cluster picks a free subnet if there is one, or set a subnet "
+                        + "(ipam in the compose file)")));
         return found.isEmpty()
                 ? List.of(Finding.ok(CHECK, "no network overlaps a node's own addresses or routes"))
                 : found;
@@ -78,8 +78,10 @@ public final class OverlapChecks {
             found.add(
                     Finding.fail(
                             CHECK,
-                            "network " + network + " (" + subnet + ") contains the address " + own.get() + " of " + host,
-                            "nodes that have the network cannot reach " + host + " at that address: remove the stack and deploy it again with another subnet (ipam in the compose file)"));
+                            "network " + network + " (" + subnet + ") contains the address " + own.get() + " of "
+                                    + host,
+                            "nodes that have the network cannot reach " + host
+                                    + " at that address: remove the stack and deploy it again with another subnet (ipam in the compose file)"));
             return;
         }
         node.description().networks().routeInto(subnet).ifPresent(route -> {

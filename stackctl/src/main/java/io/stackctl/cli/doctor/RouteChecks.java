@@ -43,7 +43,8 @@ public final class RouteChecks {
                 : Finding.warn(
                         "address pool",
                         String.join("; ", found),
-                        "a container network may be allocated these addresses: give networks unused subnets (ipam in " + "the compose file); for a new swarm, choose another pool with swarm init --default-addr-pool");
+                        "a container network may be allocated these addresses: give networks unused subnets (ipam in "
+                                + "the compose file); for a new swarm, choose another pool with swarm init --default-addr-pool");
     }
 
     private static boolean overlap(Subnet one, Subnet other) {

@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl cp ./site/. demo_web.2:/usr/share/nginx/html",
             "  stackctl cp demo_web:/etc/nginx - | tar t",
             "",
-            "SERVICE selects its first running task. SOURCE/. copies a directory's contents. Use - for a " + "tar on stdin or stdout."
+            "SERVICE selects its first running task. SOURCE/. copies a directory's contents. Use - for a "
+                    + "tar on stdin or stdout."
         })
 public final class CopyCommand implements Callable<Integer> {
     private static final String PIPE = "-";
@@ -33,7 +34,10 @@ public final class CopyCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Parameters(index = "0", paramLabel = "SOURCE", description = "Path to copy from: a local PATH, or SERVICE|TASK:PATH")
+    @Parameters(
+            index = "0",
+            paramLabel = "SOURCE",
+            description = "Path to copy from: a local PATH, or SERVICE|TASK:PATH")
     private String source = "";
 
     @Parameters(index = "1", paramLabel = "TARGET", description = "Path to copy to: a local PATH, or SERVICE|TASK:PATH")

@@ -15,31 +15,34 @@ final class FileFlags {
     static List<ListSetting> pairs() {
         return List.of(
                 new ListSetting(
-                        "mount",
-                        "MOUNT",
-                        "filesystem mounts",
-                        (draft, value) -> {
-                            var mount = MountFlag.parse(value);
-                            draft.container.mounts.put(mount.target(), mount);
-                        },
-                        "TARGET",
-                        (draft, target) -> draft.container.mounts.remove(target)).withExample("type=volume,source=data,target=/data"),
+                                "mount",
+                                "MOUNT",
+                                "filesystem mounts",
+                                (draft, value) -> {
+                                    var mount = MountFlag.parse(value);
+                                    draft.container.mounts.put(mount.target(), mount);
+                                },
+                                "TARGET",
+                                (draft, target) -> draft.container.mounts.remove(target))
+                        .withExample("type=volume,source=data,target=/data"),
                 files("secret", draft -> draft.container.secrets),
                 files("config", draft -> draft.container.configs));
     }
 
     private static ListSetting files(String kind, Function<ServiceDraft, List<FileReference>> list) {
         return new ListSetting(
-                kind,
-                kind.toUpperCase(java.util.Locale.ROOT),
-                kind + "s exposed to the service",
-                (draft, value) -> {
-                    var file = file(value);
-                    list.apply(draft).removeIf(other -> other.target().equals(file.target()));
-                    list.apply(draft).add(file);
-                },
-                "NAME",
-                (draft, name) -> list.apply(draft).removeIf(file -> file.name().equals(name))).withExample("NAME or source=NAME,target=PATH,mode=0440");
+                        kind,
+                        kind.toUpperCase(java.util.Locale.ROOT),
+                        kind + "s exposed to the service",
+                        (draft, value) -> {
+                            var file = file(value);
+                            list.apply(draft).removeIf(other -> other.target().equals(file.target()));
+                            list.apply(draft).add(file);
+                        },
+                        "NAME",
+                        (draft, name) ->
+                                list.apply(draft).removeIf(file -> file.name().equals(name)))
+                .withExample("NAME or source=NAME,target=PATH,mode=0440");
     }
 
     /** Parses a name, or {@code source=...,target=...,uid=...,gid=...,mode=0440}. */

@@ -11,8 +11,17 @@ import java.util.List;
  * @param what the list's contents, as a plural noun for help
  * @param example a sample value for help, or empty
  */
-record ListSetting(String name, String shortName, String label, String what, Flag.Edit add, String removed, Flag.Edit remove, String example) {
-    ListSetting(String name, String shortName, String label, String what, Flag.Edit add, String removed, Flag.Edit remove) {
+record ListSetting(
+        String name,
+        String shortName,
+        String label,
+        String what,
+        Flag.Edit add,
+        String removed,
+        Flag.Edit remove,
+        String example) {
+    ListSetting(
+            String name, String shortName, String label, String what, Flag.Edit add, String removed, Flag.Edit remove) {
         this(name, shortName, label, what, add, removed, remove, "");
     }
 

@@ -28,7 +28,8 @@ final class NamingFlags {
                                 host.name().equals(value) || (host.name() + ":" + host.address()).equals(value))));
     }
 
-    private static ListSetting texts(String name, String label, String what, Function<ServiceDraft, List<String>> list) {
+    private static ListSetting texts(
+            String name, String label, String what, Function<ServiceDraft, List<String>> list) {
         return new ListSetting(
                 name,
                 label,

@@ -29,7 +29,8 @@ public final class NetworkDraft {
         for (var name : options.keySet()) {
             switch (name) {
                 case "com.docker.network.driver.overlay.vxlanid_list", "com.docker.network.bridge.name" ->
-                    throw new FlagException("--opt " + name + " is not supported: the cluster assigns this value; remove the option");
+                    throw new FlagException(
+                            "--opt " + name + " is not supported: the cluster assigns this value; remove the option");
                 default -> {}
             }
         }
@@ -43,7 +44,8 @@ public final class NetworkDraft {
             throw new FlagException("every ip-range or gateway must have a corresponding subnet");
         }
         if (subnets.size() > 1) {
-            throw new FlagException("a network can have only one IPv4 subnet: remove --subnet " + String.join(", ", subnets.subList(1, subnets.size())));
+            throw new FlagException("a network can have only one IPv4 subnet: remove --subnet "
+                    + String.join(", ", subnets.subList(1, subnets.size())));
         }
         if (subnets.isEmpty()) {
             return List.of();
@@ -70,20 +72,25 @@ public final class NetworkDraft {
             throw new FlagException("--subnet " + own.getFirst() + " requires --ipv6");
         }
         if (own.size() > 1) {
-            throw new FlagException("a network can have only one IPv6 subnet: remove --subnet " + String.join(", ", own.subList(1, own.size())));
+            throw new FlagException("a network can have only one IPv6 subnet: remove --subnet "
+                    + String.join(", ", own.subList(1, own.size())));
         }
         if (own.isEmpty()) {
             return wanted ? Optional.of(NetworkSpec.Ipv6Pool.ANY) : Optional.empty();
         }
         var text = own.getFirst();
         var subnet = Ipv6Subnet.parse(text)
-                .orElseThrow(() -> new FlagException("invalid subnet " + text + ": expected a subnet such as fd00:1:2:3::/64"));
+                .orElseThrow(() ->
+                        new FlagException("invalid subnet " + text + ": expected a subnet such as fd00:1:2:3::/64"));
         return Optional.of(new NetworkSpec.Ipv6Pool(Optional.of(subnet)));
     }
 
     private static Subnet subnet(String text) throws FlagException {
         var subnet = Subnet.parse(text)
-                .orElseThrow(() -> new FlagException("invalid subnet " + text + ": " + (isIpv6(text) ? "IPv6 addresses are derived from the IPv4 addresses, so omit this value" : "expected a subnet such as 10.70.0.0/24")));
+                .orElseThrow(() -> new FlagException("invalid subnet " + text + ": "
+                        + (isIpv6(text)
+                                ? "IPv6 addresses are derived from the IPv4 addresses, so omit this value"
+                                : "expected a subnet such as 10.70.0.0/24")));
         if (!subnet.toString().equals(text)) {
             throw new FlagException("invalid subnet " + text + ": it should be " + subnet);
         }
@@ -92,6 +99,9 @@ public final class NetworkDraft {
 
     private static Ipv4Address gateway(String text) throws FlagException {
         return Ipv4Address.parse(text)
-                .orElseThrow(() -> new FlagException("invalid gateway " + text + ": " + (isIpv6(text) ? "IPv6 addresses are derived from the IPv4 addresses, so omit this value" : "expected an IPv4 address in the subnet")));
+                .orElseThrow(() -> new FlagException("invalid gateway " + text + ": "
+                        + (isIpv6(text)
+                                ? "IPv6 addresses are derived from the IPv4 addresses, so omit this value"
+                                : "expected an IPv4 address in the subnet")));
     }
 }

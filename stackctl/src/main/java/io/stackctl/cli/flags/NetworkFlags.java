@@ -36,33 +36,37 @@ final class NetworkFlags {
     static List<ListSetting> pairs() {
         return List.of(
                 new ListSetting(
-                        "network",
-                        "NETWORK",
-                        "network attachments",
-                        (draft, value) -> {
-                            var network = attachment(value);
-                            if (network.network().equals(NetworkSpec.INGRESS)) {
-                                throw new FlagException("a service cannot be attached to the ingress network explicitly: its published ports use that " + "network automatically");
-                            }
-                            draft.networks.put(network.network(), network);
-                        },
-                        "NETWORK",
-                        (draft, name) -> draft.networks.remove(name)).withExample("backend or name=backend,alias=api"),
+                                "network",
+                                "NETWORK",
+                                "network attachments",
+                                (draft, value) -> {
+                                    var network = attachment(value);
+                                    if (network.network().equals(NetworkSpec.INGRESS)) {
+                                        throw new FlagException(
+                                                "a service cannot be attached to the ingress network explicitly: its published ports use that "
+                                                        + "network automatically");
+                                    }
+                                    draft.networks.put(network.network(), network);
+                                },
+                                "NETWORK",
+                                (draft, name) -> draft.networks.remove(name))
+                        .withExample("backend or name=backend,alias=api"),
                 new ListSetting(
-                        "publish",
-                        "-p",
-                        "PORT",
-                        "published ports",
-                        (draft, value) -> {
-                            draft.ports.addAll(PortFlag.parse(value));
-                        },
-                        "TARGET[/PROTOCOL]",
-                        (draft, value) -> {
-                            var gone = PortFlag.parse(value).stream()
-                                    .map(NetworkFlags::target)
-                                    .collect(Collectors.toSet());
-                            draft.ports.removeIf(port -> gone.contains(target(port)));
-                        }).withExample("8080:80 or published=8080,target=80,mode=host"));
+                                "publish",
+                                "-p",
+                                "PORT",
+                                "published ports",
+                                (draft, value) -> {
+                                    draft.ports.addAll(PortFlag.parse(value));
+                                },
+                                "TARGET[/PROTOCOL]",
+                                (draft, value) -> {
+                                    var gone = PortFlag.parse(value).stream()
+                                            .map(NetworkFlags::target)
+                                            .collect(Collectors.toSet());
+                                    draft.ports.removeIf(port -> gone.contains(target(port)));
+                                })
+                        .withExample("8080:80 or published=8080,target=80,mode=host"));
     }
 
     /** Parses a name, or {@code name=...,alias=...,driver-opt=key=value}. */

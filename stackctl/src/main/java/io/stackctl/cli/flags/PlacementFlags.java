@@ -11,25 +11,27 @@ final class PlacementFlags {
     static List<ListSetting> pairs() {
         return List.of(
                 new ListSetting(
-                        "constraint",
-                        "CONSTRAINT",
-                        "placement constraints",
-                        (draft, value) -> {
-                            var constraint = constraint(value);
-                            if (!draft.constraints.contains(constraint)) {
-                                draft.constraints.add(constraint);
-                                draft.constraints.sort(Comparator.comparing(Constraint::toString));
-                            }
-                        },
-                        "CONSTRAINT",
-                        (draft, value) -> draft.constraints.remove(constraint(value))).withExample("node.labels.zone==a"),
+                                "constraint",
+                                "CONSTRAINT",
+                                "placement constraints",
+                                (draft, value) -> {
+                                    var constraint = constraint(value);
+                                    if (!draft.constraints.contains(constraint)) {
+                                        draft.constraints.add(constraint);
+                                        draft.constraints.sort(Comparator.comparing(Constraint::toString));
+                                    }
+                                },
+                                "CONSTRAINT",
+                                (draft, value) -> draft.constraints.remove(constraint(value)))
+                        .withExample("node.labels.zone==a"),
                 new ListSetting(
-                        "placement-pref",
-                        "PREFERENCE",
-                        "placement preferences",
-                        (draft, value) -> draft.preferences.add(spread(value)),
-                        "PREFERENCE",
-                        (draft, value) -> draft.preferences.remove(spread(value))).withExample("spread=node.labels.zone"));
+                                "placement-pref",
+                                "PREFERENCE",
+                                "placement preferences",
+                                (draft, value) -> draft.preferences.add(spread(value)),
+                                "PREFERENCE",
+                                (draft, value) -> draft.preferences.remove(spread(value)))
+                        .withExample("spread=node.labels.zone"));
     }
 
     private static Constraint constraint(String text) throws FlagException {
@@ -44,7 +46,8 @@ final class PlacementFlags {
         var preference = KeyValue.of(text);
         if (!preference.key().equals("spread") || preference.value().isEmpty()) {
             throw new FlagException(
-                    "unsupported placement preference (only spread is supported): expected a value such as " + "spread=node.labels.zone");
+                    "unsupported placement preference (only spread is supported): expected a value such as "
+                            + "spread=node.labels.zone");
         }
         return preference.value();
     }

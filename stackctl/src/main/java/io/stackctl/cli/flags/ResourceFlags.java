@@ -10,7 +10,11 @@ final class ResourceFlags {
 
     static List<Flag> common() {
         return List.of(
-                single("--limit-cpu", "CPUS", "CPU limit per task, e.g. 0.5", (draft, value) -> draft.limitCpus = Values.nanoCpus(value)),
+                single(
+                        "--limit-cpu",
+                        "CPUS",
+                        "CPU limit per task, e.g. 0.5",
+                        (draft, value) -> draft.limitCpus = Values.nanoCpus(value)),
                 single(
                         "--limit-memory",
                         "BYTES",

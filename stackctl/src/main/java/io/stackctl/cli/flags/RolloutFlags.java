@@ -32,7 +32,9 @@ final class RolloutFlags {
                 single(
                         start + "failure-action",
                         "ACTION",
-                        "Action if " + what + " fails: " + (prefix.equals("rollback") ? "pause or continue" : "pause, continue or rollback") + " (default: pause)",
+                        "Action if " + what + " fails: "
+                                + (prefix.equals("rollback") ? "pause or continue" : "pause, continue or rollback")
+                                + " (default: pause)",
                         (draft, value) -> rollout.apply(draft).onFailure = action(prefix, value)),
                 single(
                         start + "max-failure-ratio",
@@ -42,7 +44,8 @@ final class RolloutFlags {
                 single(
                         start + "order",
                         "ORDER",
-                        "Order of task replacement during " + what + ": start-first or stop-first (default: stop-first)",
+                        "Order of task replacement during " + what
+                                + ": start-first or stop-first (default: stop-first)",
                         (draft, value) ->
                                 rollout.apply(draft).order = Values.word(value, List.of(Rollout.Order.values()))));
     }

@@ -35,7 +35,8 @@ final class SpecCheck {
             boolean fresh =
                     port.published().isEmpty() || published.add(port.published().get() + "/" + port.protocol());
             if (!fresh) {
-                throw new FlagException("duplicate published ports provided: " + port.published().get() + "/" + port.protocol().text() + "; remove one with --publish-rm");
+                throw new FlagException("duplicate published ports provided: "
+                        + port.published().get() + "/" + port.protocol().text() + "; remove one with --publish-rm");
             }
             if (port.mode() == PortSpec.PublishMode.INGRESS && spec.endpointMode() == EndpointMode.DNSRR) {
                 throw new FlagException("port published with ingress mode can't be used with dnsrr mode; add mode=host"
@@ -49,7 +50,8 @@ final class SpecCheck {
                 || spec.rollback().order() == Rollout.Order.START_FIRST;
         if (beside && spec.pace().lease().isPresent()) {
             throw new FlagException(
-                    "the service has a lease (x-lease), so its order must be stop-first: start-first would run " + "two tasks of a slot at the same time");
+                    "the service has a lease (x-lease), so its order must be stop-first: start-first would run "
+                            + "two tasks of a slot at the same time");
         }
     }
 

@@ -24,8 +24,8 @@ final class Values {
     }
 
     static Duration duration(String text) throws FlagException {
-        var duration =
-                GoDurations.parse(text).orElseThrow(() -> new FlagException("expected a duration such as 10s or 1m30s"));
+        var duration = GoDurations.parse(text)
+                .orElseThrow(() -> new FlagException("expected a duration such as 10s or 1m30s"));
         if (duration.isNegative()) {
             throw new FlagException("the duration must not be negative");
         }

@@ -34,6 +34,7 @@ final class StrandedVolumes {
                 .max(Comparator.comparing(Task::born))
                 .flatMap(Task::node)
                 .filter(before -> !task.node().get().equals(before))
-                .map(before -> "previously ran on " + hostname.apply(before) + "; its data in volume " + volumes + " is still on that node");
+                .map(before -> "previously ran on " + hostname.apply(before) + "; its data in volume " + volumes
+                        + " is still on that node");
     }
 }

@@ -119,7 +119,8 @@ final class FrameSocket implements AutoCloseable {
     private int length() throws IOException {
         int length = received.getInt(received.position()) >>> Byte.SIZE;
         if (length > BODY_BYTES) {
-            throw new IOException("received an HTTP/2 frame of " + length + " bytes, which exceeds the limit of " + BODY_BYTES);
+            throw new IOException(
+                    "received an HTTP/2 frame of " + length + " bytes, which exceeds the limit of " + BODY_BYTES);
         }
         return length;
     }

@@ -209,7 +209,8 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         var deadline = options.getDeadline();
         long left = deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS);
         if (left <= 0) {
-            throw new CallEndedException(Status.DEADLINE_EXCEEDED.withDescription("the daemon did not respond in time"));
+            throw new CallEndedException(
+                    Status.DEADLINE_EXCEEDED.withDescription("the daemon did not respond in time"));
         }
         return left;
     }

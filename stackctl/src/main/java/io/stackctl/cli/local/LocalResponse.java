@@ -90,7 +90,8 @@ final class LocalResponse {
             throw new IOException("received a compressed response although compression was not requested");
         }
         if (length < 0 || length > mostBytes) {
-            end(Status.RESOURCE_EXHAUSTED.withDescription("the response has " + Integer.toUnsignedString(length) + " bytes, which exceeds the limit of " + mostBytes));
+            end(Status.RESOURCE_EXHAUSTED.withDescription("the response has " + Integer.toUnsignedString(length)
+                    + " bytes, which exceeds the limit of " + mostBytes));
             return;
         }
         message = Optional.of(new byte[length]);
@@ -102,7 +103,9 @@ final class LocalResponse {
         if (status.isEmpty()) {
             boolean within = message.isPresent() || prefix.position() > 0;
             status = Optional.of(
-                    why.isOk() && within ? Status.INTERNAL.withDescription("the daemon's response was truncated") : why);
+                    why.isOk() && within
+                            ? Status.INTERNAL.withDescription("the daemon's response was truncated")
+                            : why);
         }
     }
 

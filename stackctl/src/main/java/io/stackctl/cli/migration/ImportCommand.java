@@ -2,11 +2,11 @@ package io.stackctl.cli.migration;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
+import io.stackctl.cli.command.AtomicNewFile;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FileErrors;
-import io.stackctl.cli.command.AtomicNewFile;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cli.stack.PlanPrinter;
 import io.stackctl.cli.wait.WaitOptions;
@@ -39,9 +39,12 @@ import picocli.CommandLine.Parameters;
             "  stackctl import --from-swarm unix:///var/run/docker.sock --deploy shop",
             "  stackctl import --from-swarm old-production --back shop",
             "",
-            "Writes a compose file for each stack and shows what a deploy would do. Without --deploy, " + "neither cluster is changed.",
-            "With --deploy, stacks are migrated one at a time, with their secrets and configs. The old " + "stack is stopped as late as",
-            "possible and restarted if the new stack fails. It remains in the old swarm, stopped, until " + "you remove it there."
+            "Writes a compose file for each stack and shows what a deploy would do. Without --deploy, "
+                    + "neither cluster is changed.",
+            "With --deploy, stacks are migrated one at a time, with their secrets and configs. The old "
+                    + "stack is stopped as late as",
+            "possible and restarted if the new stack fails. It remains in the old swarm, stopped, until "
+                    + "you remove it there."
         })
 public final class ImportCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -71,7 +74,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--helper-image",
             paramLabel = "IMAGE",
-            description = "Image for the task that reads secrets in the old swarm; must contain cat (default: the " + "stack's images, then busybox)")
+            description = "Image for the task that reads secrets in the old swarm; must contain cat (default: the "
+                    + "stack's images, then busybox)")
     private String helperImage = "";
 
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to the nodes")
@@ -90,12 +94,15 @@ public final class ImportCommand implements Callable<Integer> {
             throw CommandException.error("conflicting options: cannot specify both --deploy and --back");
         }
         if (wait.detach) {
-            throw CommandException.error("--detach is not supported: import must wait for the new stack to run before it can finish");
+            throw CommandException.error(
+                    "--detach is not supported: import must wait for the new stack to run before it can finish");
         }
         try (var client = context.connect()) {
             var old = OldSwarm.read(new DockerCli(swarm, context.environment()));
             if (old.cluster().equals(client.status().clusterId())) {
-                throw CommandException.error(swarm + " is this cluster's own Docker API socket: specify the Docker Engine's socket, such as " + "unix:///var/run/docker.sock");
+                throw CommandException.error(
+                        swarm + " is this cluster's own Docker API socket: specify the Docker Engine's socket, such as "
+                                + "unix:///var/run/docker.sock");
             }
             var code = ExitCode.SUCCESS;
             for (var stack : stacks(old)) {
@@ -106,7 +113,8 @@ public final class ImportCommand implements Callable<Integer> {
                 code = next == ExitCode.SUCCESS ? code : next;
             }
             if (!old.alone().isEmpty() && named.isEmpty()) {
-                context.tell("standalone services are not imported: " + String.join(", ", old.alone()) + ". Add them to a compose file, or create them with: stackctl service create");
+                context.tell("standalone services are not imported: " + String.join(", ", old.alone())
+                        + ". Add them to a compose file, or create them with: stackctl service create");
             }
             return code.number();
         }
@@ -115,7 +123,8 @@ public final class ImportCommand implements Callable<Integer> {
     private List<String> stacks(OldSwarm old) throws CommandException {
         for (var name : named) {
             if (!old.stacks().contains(name)) {
-                throw CommandException.error("the old swarm has no stack " + name + "; available stacks: " + (old.stacks().isEmpty() ? "none" : String.join(", ", old.stacks())));
+                throw CommandException.error("the old swarm has no stack " + name + "; available stacks: "
+                        + (old.stacks().isEmpty() ? "none" : String.join(", ", old.stacks())));
             }
         }
         return named.isEmpty() ? old.stacks() : named;
@@ -130,7 +139,8 @@ public final class ImportCommand implements Callable<Integer> {
         try {
             if (new OldServices(old, stack).haveMoved()) {
                 context.tell(
-                        stack + ": already migrated; remove its stopped copy from the old swarm with: docker stack rm " + stack);
+                        stack + ": already migrated; remove its stopped copy from the old swarm with: docker stack rm "
+                                + stack);
                 return ExitCode.SUCCESS;
             }
             var imported = StackReader.read(old, stack, ExistingObjects.in(client));
@@ -141,7 +151,9 @@ public final class ImportCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS;
             }
             if (client.stacks().stream().anyMatch(there -> there.stack().name().equals(stack))) {
-                throw CommandException.error("stack " + stack + " already exists in this cluster and would be replaced: remove it first (stackctl rm " + stack + "), or list only the stacks to import");
+                throw CommandException.error("stack " + stack
+                        + " already exists in this cluster and would be replaced: remove it first (stackctl rm " + stack
+                        + "), or list only the stacks to import");
             }
             var specs = imported.spec().services();
             return new StackMigration(context, client, old, stack, wait).run(imported, logins(specs), images(specs));
@@ -206,7 +218,8 @@ public final class ImportCommand implements Callable<Integer> {
             exported.warnings().forEach(context::tell);
             context.tell(stack.name() + ": written to " + file.normalize());
         } catch (FileAlreadyExistsException other) {
-            throw CommandException.error(file.normalize() + " already exists with different content: choose another directory with --output");
+            throw CommandException.error(file.normalize()
+                    + " already exists with different content: choose another directory with --output");
         } catch (IOException failure) {
             throw CommandException.error("cannot write " + file + ": " + FileErrors.reason(failure));
         }

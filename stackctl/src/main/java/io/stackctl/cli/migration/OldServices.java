@@ -52,7 +52,8 @@ final class OldServices {
                 return;
             }
             if (limit.isPresent() && System.nanoTime() - started > limit.get().toNanos()) {
-                throw CommandException.error("the old swarm is still running " + String.join(", ", running) + " after " + limit.get().toSeconds() + " s");
+                throw CommandException.error("the old swarm is still running " + String.join(", ", running) + " after "
+                        + limit.get().toSeconds() + " s");
             }
             TimeUnit.NANOSECONDS.sleep(Limits.LOOK.toNanos());
         }

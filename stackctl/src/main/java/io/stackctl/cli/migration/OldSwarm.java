@@ -34,7 +34,9 @@ record OldSwarm(
     static OldSwarm read(DockerCli docker) throws CommandException, InterruptedException {
         var swarm = docker.json("info", "--format", "{{json .Swarm}}");
         if (!swarm.path("ControlAvailable").asBoolean(false)) {
-            throw CommandException.error("--from-swarm must point to a Docker swarm manager, but this engine is not a manager (swarm state: " + swarm.path("LocalNodeState").asString("inactive") + ")");
+            throw CommandException.error(
+                    "--from-swarm must point to a Docker swarm manager, but this engine is not a manager (swarm state: "
+                            + swarm.path("LocalNodeState").asString("inactive") + ")");
         }
         var hostnames = new TreeMap<String, String>();
         for (var node : docker.all("node")) {

@@ -45,7 +45,10 @@ final class SecretTask {
             }
         }
         if (!ids.isEmpty()) {
-            throw CommandException.error("cannot read the secrets with a task on " + swarm.hostnames().get(swarm.node()) + "; that node must accept tasks, and the image must contain cat (see --helper-image): " + String.join("; ", reasons));
+            throw CommandException.error("cannot read the secrets with a task on "
+                    + swarm.hostnames().get(swarm.node())
+                    + "; that node must accept tasks, and the image must contain cat (see --helper-image): "
+                    + String.join("; ", reasons));
         }
         return new TreeMap<>();
     }

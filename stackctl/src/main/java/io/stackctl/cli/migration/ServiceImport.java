@@ -45,7 +45,8 @@ final class ServiceImport {
                 // The platforms come from the image and are looked up again.
                 placement.remove("Platforms");
             }
-            var spec = new SpecReader(NewService.of(name, "none"), known()).read(new RequestObject("ServiceSpec", json));
+            var spec =
+                    new SpecReader(NewService.of(name, "none"), known()).read(new RequestObject("ServiceSpec", json));
             if (spec.mode() instanceof Mode.ReplicatedJob || spec.mode() instanceof Mode.GlobalJob) {
                 notes.add("service " + name + " is a job and will run again in this cluster");
             }
@@ -113,7 +114,9 @@ final class ServiceImport {
             notes.add("service " + name + " is pinned to " + only.value() + ", which holds its volume data");
             return Optional.of(only);
         }
-        notes.add("service " + name + " has volumes with data on " + (places.isEmpty() ? "unknown nodes (it has no running tasks)" : String.join(", ", places)) + ": make sure that its constraints place each task on the node with its data");
+        notes.add("service " + name + " has volumes with data on "
+                + (places.isEmpty() ? "unknown nodes (it has no running tasks)" : String.join(", ", places))
+                + ": make sure that its constraints place each task on the node with its data");
         return Optional.empty();
     }
 }

@@ -97,7 +97,8 @@ final class StackMigration {
         boolean moved = false;
         try (var _ = new Interruption(this::interrupted)) {
             if (stopFirst) {
-                context.tell(stack + ": stopping the old stack first, because both stacks need " + String.join(", ", conflicts));
+                context.tell(stack + ": stopping the old stack first, because both stacks need "
+                        + String.join(", ", conflicts));
                 old.stop(wait.limit());
             }
             var deployed = client.deploy(request, lock);
@@ -122,7 +123,9 @@ final class StackMigration {
     private void interrupted() {
         context.terminal()
                 .err()
-                .println("\ninterrupted: " + stack + " may be stopped in the old swarm. To restart it there, run the same command with --back " + "instead of --deploy");
+                .println("\ninterrupted: " + stack
+                        + " may be stopped in the old swarm. To restart it there, run the same command with --back "
+                        + "instead of --deploy");
     }
 
     /** Undoes the migration: removes the stack from this cluster and restarts the old stack. */
@@ -137,7 +140,8 @@ final class StackMigration {
         if (removed.notFound().isEmpty()) {
             var code = new RemovalWait(context, client, wait).run(List.of(stack), removed.revision());
             if (code != ExitCode.SUCCESS) {
-                throw CommandException.error("stack " + stack + " is still running in this cluster, so the old stack was not restarted");
+                throw CommandException.error(
+                        "stack " + stack + " is still running in this cluster, so the old stack was not restarted");
             }
         }
         old.startAgain();

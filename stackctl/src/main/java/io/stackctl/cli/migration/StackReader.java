@@ -131,7 +131,9 @@ final class StackReader {
     private void secret(String name) throws CommandException {
         var secret = found(swarm.secrets(), name, "secret");
         if (!templating(secret).isEmpty() || secret.path("Spec").hasNonNull("Driver")) {
-            throw CommandException.error("stack " + stack + ": secret " + name + " is a template or comes from a secret driver, so the old swarm exposes only its per-task " + "value: create it in this cluster with `stackctl secret create`, then import the stack again");
+            throw CommandException.error("stack " + stack + ": secret " + name
+                    + " is a template or comes from a secret driver, so the old swarm exposes only its per-task "
+                    + "value: create it in this cluster with `stackctl secret create`, then import the stack again");
         }
         secrets.put(name, secret.path("ID").asString(""));
         note(secret, name);

@@ -63,6 +63,8 @@ public final class AttachContainerCommand implements Callable<Integer>, SpecCust
 
     @Override
     public Integer call() throws CommandException {
-        throw CommandException.error("network " + way.word + " applies to individual containers such as " + container + ", but cluster networks are attached to services; use: stackctl service update " + way.flag + " " + network + " SERVICE");
+        throw CommandException.error("network " + way.word + " applies to individual containers such as " + container
+                + ", but cluster networks are attached to services; use: stackctl service update " + way.flag + " "
+                + network + " SERVICE");
     }
 }

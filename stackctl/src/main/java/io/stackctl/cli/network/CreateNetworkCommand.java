@@ -36,7 +36,10 @@ public final class CreateNetworkCommand implements Callable<Integer> {
             description = "Network driver; only overlay is supported (default: overlay)")
     private String driver = "overlay";
 
-    @Option(names = "--scope", paramLabel = "SCOPE", description = "Network scope; only swarm is supported (default: swarm)")
+    @Option(
+            names = "--scope",
+            paramLabel = "SCOPE",
+            description = "Network scope; only swarm is supported (default: swarm)")
     private String scope = "swarm";
 
     @Option(names = "--attachable", description = "Enable manual container attachment")
@@ -52,10 +55,15 @@ public final class CreateNetworkCommand implements Callable<Integer> {
             names = "--subnet",
             paramLabel = "SUBNET",
             split = ",",
-            description = "Subnet in CIDR format, e.g. 10.70.0.0/24; with --ipv6, you can add an IPv6 subnet, e.g. " + "fd00:1:2:3::/64")
+            description = "Subnet in CIDR format, e.g. 10.70.0.0/24; with --ipv6, you can add an IPv6 subnet, e.g. "
+                    + "fd00:1:2:3::/64")
     private List<String> subnets = new ArrayList<>();
 
-    @Option(names = "--gateway", paramLabel = "ADDRESS", split = ",", description = "IPv4 gateway address used by the first node on the network")
+    @Option(
+            names = "--gateway",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description = "IPv4 gateway address used by the first node on the network")
     private List<String> gateways = new ArrayList<>();
 
     @Option(
@@ -71,8 +79,8 @@ public final class CreateNetworkCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--opt"},
             paramLabel = "KEY=VALUE",
-            description =
-                    "Set driver-specific options, e.g. com.docker.network.driver.mtu=1400, or encrypted to " + "encrypt traffic between nodes")
+            description = "Set driver-specific options, e.g. com.docker.network.driver.mtu=1400, or encrypted to "
+                    + "encrypt traffic between nodes")
     private List<String> options = new ArrayList<>();
 
     @Mixin
@@ -87,7 +95,8 @@ public final class CreateNetworkCommand implements Callable<Integer> {
         refusals.check();
         if (!driver.equals("overlay") || !scope.equals("swarm")) {
             throw CommandException.error(
-                    "cluster networks support only --driver overlay and --scope swarm, which are the defaults; " + "use 'docker network create' for other networks, which are local to one host");
+                    "cluster networks support only --driver overlay and --scope swarm, which are the defaults; "
+                            + "use 'docker network create' for other networks, which are local to one host");
         }
         var spec = spec();
         try (var client = context.connect()) {

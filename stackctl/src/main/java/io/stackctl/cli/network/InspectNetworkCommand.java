@@ -70,10 +70,12 @@ public final class InspectNetworkCommand implements Callable<Integer> {
 
     private static String missing(String name, List<String> known) {
         if (OF_MACHINES.contains(name)) {
-            return "network " + name + " is not a cluster network: each host has its own; run 'docker network inspect " + name + "' on that host";
+            return "network " + name + " is not a cluster network: each host has its own; run 'docker network inspect "
+                    + name + "' on that host";
         }
         if (name.equals(NetworkSpec.INGRESS)) {
-            return "network ingress not found: the cluster creates it when a service without a network of its " + "own first publishes a port";
+            return "network ingress not found: the cluster creates it when a service without a network of its "
+                    + "own first publishes a port";
         }
         return "network " + name + " not found"
                 + Suggestion.nearest(name, known)

@@ -12,33 +12,45 @@ final class UnsupportedNetworkOptions {
     @Option(names = "--ipv4", description = "Enable IPv4 address assignment (always enabled)")
     private boolean ipv4 = true;
 
-    @Option(names = "--ingress", description = "Create the routing mesh network (not supported: the cluster creates it automatically)")
+    @Option(
+            names = "--ingress",
+            description = "Create the routing mesh network (not supported: the cluster creates it automatically)")
     private boolean ingress;
 
     @Option(names = "--config-only", description = "Create a configuration-only network (not supported)")
     private boolean configOnly;
 
-    @Option(names = "--config-from", paramLabel = "NETWORK", description = "Network to copy the configuration from (not supported)")
+    @Option(
+            names = "--config-from",
+            paramLabel = "NETWORK",
+            description = "Network to copy the configuration from (not supported)")
     private String configFrom = "";
 
-    @Option(names = "--aux-address", paramLabel = "KEY=ADDRESS", description = "Auxiliary addresses to reserve (not supported: use --ip-range)")
+    @Option(
+            names = "--aux-address",
+            paramLabel = "KEY=ADDRESS",
+            description = "Auxiliary addresses to reserve (not supported: use --ip-range)")
     private List<String> reserved = new ArrayList<>();
 
-    @Option(names = "--ipam-driver", paramLabel = "DRIVER", description = "IP address management (IPAM) driver; only default is supported")
+    @Option(
+            names = "--ipam-driver",
+            paramLabel = "DRIVER",
+            description = "IP address management (IPAM) driver; only default is supported")
     private String manager = "default";
 
-    @Option(
-            names = "--ipam-opt",
-            paramLabel = "KEY=VALUE",
-            description = "Set IPAM driver options (not supported)")
+    @Option(names = "--ipam-opt", paramLabel = "KEY=VALUE", description = "Set IPAM driver options (not supported)")
     private List<String> managerOptions = new ArrayList<>();
 
     void check() throws CommandException {
         refuse(!ipv4, "cluster networks always have IPv4 addresses: omit --ipv4");
-        refuse(ingress, "--ingress is not supported: the cluster creates its ingress network automatically when a " + "service first needs it");
+        refuse(
+                ingress,
+                "--ingress is not supported: the cluster creates its ingress network automatically when a "
+                        + "service first needs it");
         refuse(
                 configOnly || !configFrom.isEmpty(),
-                "--config-only and --config-from apply to host-local networks; create those with 'docker " + "network create'");
+                "--config-only and --config-from apply to host-local networks; create those with 'docker "
+                        + "network create'");
         refuse(
                 !reserved.isEmpty(),
                 "--aux-address is not supported: use --ip-range to restrict containers to part of the subnet");

@@ -41,7 +41,9 @@ final class DrainWait {
                 return ExitCode.SUCCESS;
             }
             if (isDown(look, node)) {
-                context.tell(name + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: " + left);
+                context.tell(name
+                        + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: "
+                        + left);
                 return ExitCode.SUCCESS;
             }
             if (!left.equals(told)) {
@@ -49,7 +51,9 @@ final class DrainWait {
                 told = left;
             }
             if (limit.isPresent() && System.nanoTime() - started >= limit.get().toNanos()) {
-                context.tell("timeout after " + Durations.brief(limit.get()) + ": " + name + " is still running " + left + "; the cluster continues to move the tasks that fit on other nodes. Run `stackctl node ps " + name + "` to see the tasks that remain");
+                context.tell("timeout after " + Durations.brief(limit.get()) + ": " + name + " is still running " + left
+                        + "; the cluster continues to move the tasks that fit on other nodes. Run `stackctl node ps "
+                        + name + "` to see the tasks that remain");
                 return ExitCode.TIMEOUT;
             }
             TimeUnit.NANOSECONDS.sleep(Limits.DRAIN_LOOK.toNanos());

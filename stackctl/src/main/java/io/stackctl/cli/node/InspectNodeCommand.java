@@ -21,7 +21,10 @@ import picocli.CommandLine.Parameters;
 public final class InspectNodeCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "self|NODE", description = "Node IDs or hostnames, or self for the current node")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "self|NODE",
+            description = "Node IDs or hostnames, or self for the current node")
     private List<String> names = new ArrayList<>();
 
     @Mixin

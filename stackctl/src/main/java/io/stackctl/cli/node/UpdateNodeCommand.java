@@ -33,7 +33,10 @@ public final class UpdateNodeCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NODE", description = "Node ID or hostname")
     private String node = "";
 
-    @Option(names = "--availability", paramLabel = "AVAILABILITY", description = "Availability of the node: active, pause or drain")
+    @Option(
+            names = "--availability",
+            paramLabel = "AVAILABILITY",
+            description = "Availability of the node: active, pause or drain")
     private Optional<Node.Availability> availability = Optional.empty();
 
     @Option(names = "--role", paramLabel = "ROLE", description = "Role of the node: worker or manager")

@@ -20,7 +20,8 @@ final class GitHubProgress implements ProgressPrinter {
     private boolean open;
 
     /** {@code places} holds each service's location in the compose files. */
-    GitHubProgress(ProgressPrinter look, WorkflowCommands commands, String subject, SortedMap<String, SourceLocation> places) {
+    GitHubProgress(
+            ProgressPrinter look, WorkflowCommands commands, String subject, SortedMap<String, SourceLocation> places) {
         this.look = look;
         this.commands = commands;
         this.subject = subject;

@@ -65,7 +65,9 @@ public final class HeldUpdates {
     }
 
     private static String why(ServiceState service) {
-        return service.service().progress() instanceof Progress.Paused paused ? TaskDescriptions.oneLine(paused.why()) : "";
+        return service.service().progress() instanceof Progress.Paused paused
+                ? TaskDescriptions.oneLine(paused.why())
+                : "";
     }
 
     private static List<ServiceState> paused(List<ServiceState> services) {

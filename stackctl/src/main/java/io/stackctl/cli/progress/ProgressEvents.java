@@ -68,7 +68,8 @@ public final class ProgressEvents {
             found.add(ProgressEvent.failed(
                     name, "FAILED " + label(task, after.nodes()) + ": " + TaskDescriptions.failure(task), task));
         } else if (serves(task) && !earlier.map(ProgressEvents::serves).orElse(false)) {
-            String from = earlier.map(was -> TaskDescriptions.state(was, service) + " -> ").orElse("");
+            String from = earlier.map(was -> TaskDescriptions.state(was, service) + " -> ")
+                    .orElse("");
             found.add(ProgressEvent.of(
                     name,
                     label(task, after.nodes()) + "  " + from + TaskDescriptions.well(service) + took(task)
@@ -109,7 +110,8 @@ public final class ProgressEvents {
             case Progress.Paused paused ->
                 found.add(ProgressEvent.of(service.shortName(), "paused: " + TaskDescriptions.oneLine(paused.why())));
             case Progress.RolledBack back ->
-                found.add(ProgressEvent.of(service.shortName(), "rolled back: " + TaskDescriptions.oneLine(back.why())));
+                found.add(
+                        ProgressEvent.of(service.shortName(), "rolled back: " + TaskDescriptions.oneLine(back.why())));
             case Progress.Rolling _, Progress.Settled _ -> {}
         }
     }
@@ -128,7 +130,9 @@ public final class ProgressEvents {
     }
 
     private static String label(Task task, List<Node> nodes) {
-        String node = task.node().map(id -> " " + TaskDescriptions.hostname(id, nodes)).orElse("");
+        String node = task.node()
+                .map(id -> " " + TaskDescriptions.hostname(id, nodes))
+                .orElse("");
         return switch (task.slot()) {
             case Slot.Replica(int number) -> "task " + number + node;
             case Slot.OnNode _ -> "task" + node;

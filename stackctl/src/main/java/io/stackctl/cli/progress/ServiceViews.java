@@ -82,7 +82,8 @@ final class ServiceViews {
         }
         return switch (service.service().progress()) {
             case Progress.Paused paused
-            when paused.asked() -> line(Mark.WAITING, HeldUpdates.state(service), TaskDescriptions.oneLine(paused.why()));
+            when paused.asked() ->
+                line(Mark.WAITING, HeldUpdates.state(service), TaskDescriptions.oneLine(paused.why()));
             case Progress.Paused paused -> line(Mark.FAILED, "paused", TaskDescriptions.oneLine(paused.why()));
             case Progress.RolledBack back -> rolledBack(back);
             case Progress.Rolling rolling
@@ -148,12 +149,11 @@ final class ServiceViews {
 
     private Optional<String> complaint() {
         return slots.stream()
-                .flatMap(
-                        slot -> slot
-                                .task()
-                                .flatMap(TaskDescriptions::complaint)
-                                .map(wrong -> slot.label(status.nodes()) + ": " + wrong)
-                                .stream())
+                .flatMap(slot -> slot
+                        .task()
+                        .flatMap(TaskDescriptions::complaint)
+                        .map(wrong -> slot.label(status.nodes()) + ": " + wrong)
+                        .stream())
                 .findFirst();
     }
 

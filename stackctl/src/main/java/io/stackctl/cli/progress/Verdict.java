@@ -41,7 +41,8 @@ public sealed interface Verdict {
                 // A rollback that predates this deploy, or that was requested, is the intended state.
                 !newer && (expected.back() || !expected.changed())
                         ? settled(status)
-                        : new RolledBack(status.whyBack().map(TaskDescriptions::oneLine).orElseGet(() -> why(status)));
+                        : new RolledBack(
+                                status.whyBack().map(TaskDescriptions::oneLine).orElseGet(() -> why(status)));
             case ROLLING -> replaced && !goingBack(status) ? new Superseded(status.stackRevision()) : new UnderWay();
             case PAUSED -> replaced ? new Superseded(status.stackRevision()) : paused(status, expected);
             case SETTLED -> newer ? new Superseded(status.stackRevision()) : settled(status);

@@ -65,7 +65,8 @@ final class CredentialProgram {
                 return file.toString();
             }
         }
-        throw CommandException.error("Docker's config.json uses the credential helper " + program + ", which is not in the PATH: install it, or remove it from config.json and run docker login again");
+        throw CommandException.error("Docker's config.json uses the credential helper " + program
+                + ", which is not in the PATH: install it, or remove it from config.json and run docker login again");
     }
 
     /** Sends the server name and returns the response once the helper has exited. */

@@ -49,8 +49,8 @@ final class DockerConfig {
         } catch (IOException failure) {
             throw CommandException.error("cannot read " + path + ": " + FileErrors.reason(failure));
         }
-        return new DockerConfig(Optional.of(json(bytes)
-                .orElseThrow(() -> CommandException.error("cannot read " + path + ": not a JSON object"))));
+        return new DockerConfig(Optional.of(
+                json(bytes).orElseThrow(() -> CommandException.error("cannot read " + path + ": not a JSON object"))));
     }
 
     /** Reads the environment variable. The result is empty if it is not set. */
@@ -58,7 +58,8 @@ final class DockerConfig {
         String json = context.environment().getOrDefault(VARIABLE, "").strip();
         var root = json.isEmpty() ? Optional.<Yaml.Mapping>empty() : json(json.getBytes(StandardCharsets.UTF_8));
         if (root.isEmpty() && !json.isEmpty()) {
-            context.tell("WARNING: ignoring " + VARIABLE + ": it must be a JSON object in the format of Docker's config.json");
+            context.tell("WARNING: ignoring " + VARIABLE
+                    + ": it must be a JSON object in the format of Docker's config.json");
         }
         return new DockerConfig(root);
     }

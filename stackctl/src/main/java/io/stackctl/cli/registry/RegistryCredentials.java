@@ -31,7 +31,8 @@ public final class RegistryCredentials {
                     .ifPresent(found -> logins.put(host, found.encoded(server)));
         }
         if (logins.isEmpty() && !hosts.isEmpty()) {
-            context.tell("--with-registry-auth: no credentials found for " + String.join(", ", hosts) + "; run docker login first");
+            context.tell("--with-registry-auth: no credentials found for " + String.join(", ", hosts)
+                    + "; run docker login first");
         }
         return logins;
     }

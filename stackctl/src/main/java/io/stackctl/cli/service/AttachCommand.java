@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl attach demo_console",
             "  stackctl attach --no-stdin demo_web.2",
             "",
-            "Input is forwarded only if the service sets stdin_open: true. If it also sets tty: true, " + "every key is forwarded, and Ctrl-P Ctrl-Q detaches.",
+            "Input is forwarded only if the service sets stdin_open: true. If it also sets tty: true, "
+                    + "every key is forwarded, and Ctrl-P Ctrl-Q detaches.",
             "If the container has no TTY, Ctrl-C detaches and the process keeps running."
         })
 public final class AttachCommand implements Callable<Integer> {

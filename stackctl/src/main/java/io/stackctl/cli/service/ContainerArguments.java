@@ -22,7 +22,8 @@ final class ContainerArguments {
             throw CommandException.error("no command after --: use stackctl exec " + target + " -- COMMAND");
         }
         if (command.size() == arguments.size() && command.getFirst().startsWith("-")) {
-            throw CommandException.error("options must come before the service or task: use stackctl exec " + command.getFirst() + " ... " + target + " COMMAND");
+            throw CommandException.error("options must come before the service or task: use stackctl exec "
+                    + command.getFirst() + " ... " + target + " COMMAND");
         }
         return command;
     }

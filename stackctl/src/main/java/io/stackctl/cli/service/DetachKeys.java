@@ -27,7 +27,8 @@ final class DetachKeys {
         for (int i = 0; i < words.length; i++) {
             var key = KEY.matcher(words[i]);
             if (!key.matches()) {
-                throw CommandException.error("invalid detach keys \"" + text + "\": expected a comma-separated list of letters or ctrl-LETTER, such as ctrl-p,ctrl-q");
+                throw CommandException.error("invalid detach keys \"" + text
+                        + "\": expected a comma-separated list of letters or ctrl-LETTER, such as ctrl-p,ctrl-q");
             }
             keys[i] = (byte)
                     (key.group(1) == null

@@ -4,8 +4,8 @@ import io.stackctl.cli.client.RemoteCommand;
 import io.stackctl.cli.client.RemoteCommand.Size;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.command.RawTerminal;
+import io.stackctl.cli.command.SpecCustomizer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
             "",
             "For a service, the first running task is used or, if there is none, a task that is not healthy yet.",
             "Specify a task by its name in stackctl ps, its container name in docker ps, or its ID.",
-            "stackctl exits with the command's exit code. If stackctl is interrupted or loses its " + "connection, the command receives SIGHUP."
+            "stackctl exits with the command's exit code. If stackctl is interrupted or loses its "
+                    + "connection, the command receives SIGHUP."
         })
 public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
     private final CommandContext context;

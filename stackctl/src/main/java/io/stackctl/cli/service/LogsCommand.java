@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl logs --since 10m --tail 100 demo",
             "  stackctl logs demo_web.1",
             "",
-            "Specify a task by its ID, its container name in docker ps, or its name in stackctl ps, which " + "selects all tasks that had that name.",
+            "Specify a task by its ID, its container name in docker ps, or its name in stackctl ps, which "
+                    + "selects all tasks that had that name.",
             "Lines from all nodes are merged in timestamp order. Unreachable nodes are reported on stderr.",
             "A container's stderr is written to stderr."
         })
@@ -53,7 +54,10 @@ public final class LogsCommand implements Callable<Integer> {
             description = "Show logs since a timestamp (e.g. 2013-01-02T13:23:37Z) or a relative time (e.g. 42m)")
     private String since = "";
 
-    @Option(names = "--until", paramLabel = "TIME", description = "Show logs before a timestamp (e.g. 2013-01-02T13:23:37Z) or a relative time (e.g. 42m)")
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "Show logs before a timestamp (e.g. 2013-01-02T13:23:37Z) or a relative time (e.g. 42m)")
     private String until = "";
 
     @Option(
@@ -210,7 +214,8 @@ public final class LogsCommand implements Callable<Integer> {
         try {
             return Optional.of(OffsetDateTime.parse(text).toInstant());
         } catch (DateTimeParseException notTime) {
-            throw CommandException.error("invalid time: " + text + ": expected a timestamp such as 2013-01-02T13:23:37Z or a duration such as 42m");
+            throw CommandException.error("invalid time: " + text
+                    + ": expected a timestamp such as 2013-01-02T13:23:37Z or a duration such as 42m");
         }
     }
 }

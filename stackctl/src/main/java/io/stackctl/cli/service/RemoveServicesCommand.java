@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl service rm helloworld",
             "",
-            "A service that belongs to a stack is created again by the next deploy if it is still in the " + "compose file."
+            "A service that belongs to a stack is created again by the next deploy if it is still in the "
+                    + "compose file."
         })
 public final class RemoveServicesCommand implements Callable<Integer> {
     private final CommandContext context;

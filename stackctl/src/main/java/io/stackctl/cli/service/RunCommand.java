@@ -9,10 +9,10 @@ import io.stackctl.cli.client.Responses.LoggedLine;
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
-import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.Interruption;
 import io.stackctl.cli.command.Limits;
+import io.stackctl.cli.command.SpecCustomizer;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Phase;
@@ -41,7 +41,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl run -e LEVEL=debug demo_web",
             "  stackctl run alpine:3 date",
             "",
-            "The container uses the service's image, networks, secrets, configs, volumes and limits, and " + "runs on any suitable node.",
+            "The container uses the service's image, networks, secrets, configs, volumes and limits, and "
+                    + "runs on any suitable node.",
             "stackctl streams the command's output and exits with its exit code.",
             "The command runs once. It is not restarted if it fails, or if its node is lost or drained."
         })
@@ -63,13 +64,19 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
 
     @Option(
             names = {"-d", "--detach"},
-            description = "Print the name of the one-off service and exit without waiting; remove it later with " + "stackctl service rm")
+            description = "Print the name of the one-off service and exit without waiting; remove it later with "
+                    + "stackctl service rm")
     private boolean detach;
 
-    @Option(names = "--rm", description = "Remove the one-off service when the command exits; --rm=false keeps it (default: true)")
+    @Option(
+            names = "--rm",
+            description = "Remove the one-off service when the command exits; --rm=false keeps it (default: true)")
     private boolean remove = true;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Name of the one-off service (default: a generated name)")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Name of the one-off service (default: a generated name)")
     private String name = "";
 
     @Option(
@@ -142,7 +149,8 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 .toList();
         var meant = Suggestion.nearest(model, known);
         if (meant.isPresent()) {
-            throw CommandException.error("no such service: " + model + " (did you mean " + meant.get() + "?); to run an image with that name, specify " + model + ":latest");
+            throw CommandException.error("no such service: " + model + " (did you mean " + meant.get()
+                    + "?); to run an image with that name, specify " + model + ":latest");
         }
     }
 
@@ -156,8 +164,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
 
     private String image() throws CommandException {
         return ImageReference.parse(model)
-                .orElseThrow(() ->
-                        CommandException.error("no such service, and not a valid image reference: " + model))
+                .orElseThrow(() -> CommandException.error("no such service, and not a valid image reference: " + model))
                 .withTag();
     }
 
@@ -219,7 +226,9 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 .filter(node -> task.node().equals(Optional.of(node.id())))
                 .filter(node -> node.status().state() == Node.State.DOWN)
                 .findFirst()
-                .map(node -> "node " + node.description().hostname() + " is not responding; the command may still be running there, and its result will be reported " + "when the node returns")
+                .map(node -> "node " + node.description().hostname()
+                        + " is not responding; the command may still be running there, and its result will be reported "
+                        + "when the node returns")
                 .or(() -> task.status().error());
     }
 
@@ -233,7 +242,8 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
             warn(status.error()
                     .orElse(
                             task.phase() == Phase.ORPHANED
-                                    ? "the task was lost, and the outcome of its command is unknown: " + status.message()
+                                    ? "the task was lost, and the outcome of its command is unknown: "
+                                            + status.message()
                                     : "the task ended before its command started"));
         } else if (task.phase() == Phase.SHUTDOWN) {
             warn("the command was stopped before it finished, for example because its node was drained");

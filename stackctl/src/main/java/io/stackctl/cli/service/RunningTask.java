@@ -43,7 +43,8 @@ public final class RunningTask {
                 .min(Comparator.comparing((Task task) -> task.phase() != Phase.RUNNING)
                         .thenComparing(Task::slot)
                         .thenComparing(Task::born, Comparator.reverseOrder()))
-                .orElseThrow(() -> CommandException.error(name + " has no running container; to see why, run: stackctl service ps --no-trunc SERVICE"));
+                .orElseThrow(() -> CommandException.error(
+                        name + " has no running container; to see why, run: stackctl service ps --no-trunc SERVICE"));
     }
 
     /** A name takes precedence over an ID prefix, which must be unique. */

@@ -28,7 +28,10 @@ import picocli.CommandLine.Parameters;
 public final class ScaleServicesCommand implements Callable<Integer> {
     private final CommandContext context;
 
-    @Parameters(arity = "1..*", paramLabel = "SERVICE=REPLICAS", description = "Services and their desired replica counts")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "SERVICE=REPLICAS",
+            description = "Services and their desired replica counts")
     private List<String> targets = new ArrayList<>();
 
     @Mixin
@@ -68,7 +71,8 @@ public final class ScaleServicesCommand implements Callable<Integer> {
             }
             var number = target.substring(equals + 1);
             if (!number.matches("\\d{1,9}")) {
-                throw CommandException.error(target.substring(0, equals) + ": invalid replicas value " + number + ": expected a whole number, 0 or more");
+                throw CommandException.error(target.substring(0, equals) + ": invalid replicas value " + number
+                        + ": expected a whole number, 0 or more");
             }
             wanted.put(target.substring(0, equals), Integer.valueOf(number));
         }

@@ -24,7 +24,9 @@ final class ServiceOptions {
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to swarm agents")
     private boolean registryAuth;
 
-    @Option(names = "--allow-pending", description = "Proceed even if no known node can run some tasks; those tasks stay pending")
+    @Option(
+            names = "--allow-pending",
+            description = "Proceed even if no known node can run some tasks; those tasks stay pending")
     private boolean allowPending;
 
     /** {@code imageChosen} is true if the image is new, so that its digest needs resolving. */

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl service update --image redis:7.4 redis",
             "  stackctl service update --env-add LEVEL=debug --limit-memory 256m web",
             "",
-            "Changing a service that belongs to a stack causes drift: stackctl diff shows the change, and " + "the next deploy reverts it."
+            "Changing a service that belongs to a stack causes drift: stackctl diff shows the change, and "
+                    + "the next deploy reverts it."
         })
 public final class UpdateServiceCommand implements Callable<Integer>, SpecCustomizer {
     private final CommandContext context;

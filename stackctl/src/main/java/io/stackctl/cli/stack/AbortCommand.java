@@ -20,13 +20,14 @@ import picocli.CommandLine.Parameters;
 
 /** {@code stackctl abort}. */
 @Command(
-        description =
-                "Abort a deploy that is still in progress or paused, such as a canary, and wait for the stack " + "to converge",
+        description = "Abort a deploy that is still in progress or paused, such as a canary, and wait for the stack "
+                + "to converge",
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl abort demo",
             "",
-            "The services that the deploy changed return to the last settled revision; only tasks of the " + "new version are replaced.",
+            "The services that the deploy changed return to the last settled revision; only tasks of the "
+                    + "new version are replaced.",
             "Replica counts set with 'service scale' and manual changes to other services are kept.",
             "To undo a deploy that has already finished, use stackctl rollback."
         })
@@ -86,7 +87,8 @@ public final class AbortCommand implements Callable<Integer> {
         return switch (revision.result()) {
             case ROLLING, PAUSED -> revision;
             case SETTLED, FAILED, SUPERSEDED ->
-                throw CommandException.error("nothing to abort: revision " + revision.number() + " of " + stack.name() + " has already finished; to undo it, run: stackctl rollback " + stack.name());
+                throw CommandException.error("nothing to abort: revision " + revision.number() + " of " + stack.name()
+                        + " has already finished; to undo it, run: stackctl rollback " + stack.name());
         };
     }
 }

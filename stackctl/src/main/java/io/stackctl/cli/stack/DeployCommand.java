@@ -1,8 +1,8 @@
 package io.stackctl.cli.stack;
 
+import io.stackctl.cli.client.ClassPreloading;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.client.ClassPreloading;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Responses.Deployed;
 import io.stackctl.cli.client.StackLock;
@@ -44,7 +44,9 @@ import picocli.CommandLine.Parameters;
             "  stackctl deploy -c docker-compose.yml --canary 1 demo",
             "  stackctl deploy -c docker-compose.yml --plan 7d1c0a52b1e94f30 -m 'release 1.4.2' demo",
             "",
-            "Exit codes: 0 converged, or the canary is serving; 3 rolled back; 4 failed and not rolled " + "back; 5 timed out; 6 tasks cannot be placed; 7 stack locked, plan stale or deploy " + "superseded; 130 interrupted.",
+            "Exit codes: 0 converged, or the canary is serving; 3 rolled back; 4 failed and not rolled "
+                    + "back; 5 timed out; 6 tasks cannot be placed; 7 stack locked, plan stale or deploy "
+                    + "superseded; 130 interrupted.",
             "After exit code 5 or 130, the rollout continues in the cluster."
         })
 public final class DeployCommand implements Callable<Integer> {
@@ -65,7 +67,9 @@ public final class DeployCommand implements Callable<Integer> {
     @Option(
             names = "--plan",
             paramLabel = "ID",
-            description = "Apply exactly the plan with this ID, as shown by stackctl diff; if the plan is stale, change " + "nothing and exit with code 7")
+            description =
+                    "Apply exactly the plan with this ID, as shown by stackctl diff; if the plan is stale, change "
+                            + "nothing and exit with code 7")
     private String plan = "";
 
     @Option(
@@ -77,20 +81,23 @@ public final class DeployCommand implements Callable<Integer> {
     @Option(
             names = "--on-failure",
             paramLabel = "ACTION",
-            description = "Action if the deploy fails: rollback, pause or keep (default: as set in each service's update_config)")
+            description =
+                    "Action if the deploy fails: rollback, pause or keep (default: as set in each service's update_config)")
     private StackRevision.@Nullable OnFailure onFailure;
 
     @Option(
             names = "--canary",
             paramLabel = "N",
-            description =
-                    "Update only N tasks (a number or a percentage) of each changed service, then hold the " + "rollout until stackctl promote or stackctl abort")
+            description = "Update only N tasks (a number or a percentage) of each changed service, then hold the "
+                    + "rollout until stackctl promote or stackctl abort")
     private @Nullable CanarySize canary;
 
     @Option(names = "--keep", paramLabel = "N", description = "Number of revisions to keep for rollback (default: 10)")
     private int keep;
 
-    @Option(names = "--allow-pending", description = "Deploy even if no known node can run some tasks; those tasks stay pending")
+    @Option(
+            names = "--allow-pending",
+            description = "Deploy even if no known node can run some tasks; those tasks stay pending")
     private boolean allowPending;
 
     @Mixin
@@ -112,7 +119,8 @@ public final class DeployCommand implements Callable<Integer> {
         if (keep < 0) {
             throw CommandException.error("--keep must be a number of revisions, 1 or more");
         }
-        var conduct = new Requests.DeploySettings(plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary));
+        var conduct =
+                new Requests.DeploySettings(plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary));
         var libraries = ClassPreloading.load(context.host());
         var question = question(conduct);
         input.nowHonoured().forEach(context::tell);
@@ -164,7 +172,8 @@ public final class DeployCommand implements Callable<Integer> {
 
     private Deployed deploy(ClusterClient client, Requests.Deploy question, StackLock lock, ProgressPrinter printer)
             throws Exception {
-        var unknown = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history " + stack + "'";
+        var unknown = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history "
+                + stack + "'";
         try (var _ = interruption(printer, unknown)) {
             return client.deploy(question, lock);
         }

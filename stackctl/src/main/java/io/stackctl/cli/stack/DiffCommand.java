@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl diff -c docker-compose.yml --exit-code -o markdown demo",
             "",
             "Exit codes: 0 success; 2 there are changes (with --exit-code); 6 tasks cannot be placed.",
-            "The manager computes the plan with the same code that applies it. To apply exactly this " + "plan, run stackctl deploy --plan ID with the same options."
+            "The manager computes the plan with the same code that applies it. To apply exactly this "
+                    + "plan, run stackctl deploy --plan ID with the same options."
         })
 public final class DiffCommand implements Callable<Integer> {
     /** The output format of a plan. */

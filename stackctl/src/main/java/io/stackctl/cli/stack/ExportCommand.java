@@ -15,7 +15,9 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl export demo > docker-compose.yml",
             "",
-            "Deploying the exported file changes nothing, and docker stack accepts it too. Secrets and " + "configs are declared as external, under their names in the cluster; their contents are not " + "exported.",
+            "Deploying the exported file changes nothing, and docker stack accepts it too. Secrets and "
+                    + "configs are declared as external, under their names in the cluster; their contents are not "
+                    + "exported.",
             "Settings that a compose file cannot express are reported on stderr."
         })
 public final class ExportCommand implements Callable<Integer> {

@@ -16,7 +16,8 @@ final class LockOption {
     @Option(
             names = "--lock-wait",
             paramLabel = "DURATION",
-            description = "How long to wait for another deploy, rollback or removal of the stack to finish, e.g. 90s; " + "with 0, exit immediately with code 7 if the stack is locked (default: 10m)")
+            description = "How long to wait for another deploy, rollback or removal of the stack to finish, e.g. 90s; "
+                    + "with 0, exit immediately with code 7 if the stack is locked (default: 10m)")
     private Duration wait = Limits.LOCK_WAIT;
 
     /** {@code say} receives progress messages while waiting. */

@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl service pause demo_web",
             "  stackctl service pause demo",
             "",
-            "Task replacements already in progress are completed. A deploy that is waiting for the update " + "keeps waiting."
+            "Task replacements already in progress are completed. A deploy that is waiting for the update "
+                    + "keeps waiting."
         })
 public final class PauseCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -84,7 +84,8 @@ public final class PlanPrinter {
                 object(
                         "-",
                         subject,
-                        (tasks == 0 ? "" : count(tasks, "task", "tasks") + " stopped ") + "(no longer in the compose file; --prune)");
+                        (tasks == 0 ? "" : count(tasks, "task", "tasks") + " stopped ")
+                                + "(no longer in the compose file; --prune)");
             case PlanStep.NewVersion(var subject, var before, var after, var usedBy) ->
                 object(
                         "~",
@@ -149,7 +150,11 @@ public final class PlanPrinter {
 
     private void drift() {
         for (var drift : plan.drift()) {
-            lines.add("! drift: " + drift.service() + " " + drift.field().map(redaction).map(this::drift).orElse("was removed manually, but is part of revision " + plan.from()));
+            lines.add("! drift: " + drift.service() + " "
+                    + drift.field()
+                            .map(redaction)
+                            .map(this::drift)
+                            .orElse("was removed manually, but is part of revision " + plan.from()));
         }
     }
 

@@ -41,7 +41,8 @@ public final class PromoteCommand implements Callable<Integer> {
             OperationProgress.tell(context, operated, "Promoting", "");
             return wait.detach
                     ? ExitCode.SUCCESS.number()
-                    : OperationProgress.await(context, client, wait, OperationProgress.targets(operated, "deploy", false));
+                    : OperationProgress.await(
+                            context, client, wait, OperationProgress.targets(operated, "deploy", false));
         }
     }
 }

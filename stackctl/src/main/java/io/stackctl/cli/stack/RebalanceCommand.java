@@ -34,7 +34,10 @@ public final class RebalanceCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Parameters(arity = "0..*", paramLabel = "STACK|SERVICE", description = "Stacks or services to rebalance (default: all)")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "STACK|SERVICE",
+            description = "Stacks or services to rebalance (default: all)")
     private List<String> names = List.of();
 
     @Option(names = "--dry-run", description = "Show which tasks would move, without moving them")
@@ -82,7 +85,8 @@ public final class RebalanceCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS;
             }
             if (System.nanoTime() - end > 0) {
-                context.tell("timeout: " + left.size() + " of " + moves.size() + " tasks have not moved yet, including " + left.getFirst().name() + "; the rebalance continues in the cluster");
+                context.tell("timeout: " + left.size() + " of " + moves.size() + " tasks have not moved yet, including "
+                        + left.getFirst().name() + "; the rebalance continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
             TimeUnit.NANOSECONDS.sleep(LOOK.toNanos());

@@ -53,7 +53,8 @@ public final class RemovalWait {
         while (true) {
             Optional<Duration> left = timeLeft();
             if (left.filter(Duration::isZero).isPresent()) {
-                context.tell("timeout after " + Durations.brief(options.timeout) + ": stack " + stack + " is still being removed; the removal continues in the cluster");
+                context.tell("timeout after " + Durations.brief(options.timeout) + ": stack " + stack
+                        + " is still being removed; the removal continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
             Duration wait =
@@ -84,14 +85,17 @@ public final class RemovalWait {
         if (left.mayEnd() || left.downNodes().isEmpty()) {
             return false;
         }
-        context.tell("tasks of " + status.name() + " remain on nodes that are down, and will stop when those nodes return: " + String.join(", ", left.downNodes()));
+        context.tell(
+                "tasks of " + status.name() + " remain on nodes that are down, and will stop when those nodes return: "
+                        + String.join(", ", left.downNodes()));
         return true;
     }
 
     private void interrupted(String stack) {
         context.terminal()
                 .err()
-                .println("\ninterrupted: the removal of " + stack + " continues in the cluster. Wait for it again with: stackctl rm " + stack);
+                .println("\ninterrupted: the removal of " + stack
+                        + " continues in the cluster. Wait for it again with: stackctl rm " + stack);
     }
 
     private Optional<Duration> timeLeft() {

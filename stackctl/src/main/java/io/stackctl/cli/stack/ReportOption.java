@@ -25,7 +25,8 @@ final class ReportOption {
 
     void check() throws CommandException {
         if (!report.isEmpty() && (!report.startsWith(JUNIT) || report.length() == JUNIT.length())) {
-            throw CommandException.error("invalid argument \"" + report + "\" for \"--report\" flag: expected junit=FILE");
+            throw CommandException.error(
+                    "invalid argument \"" + report + "\" for \"--report\" flag: expected junit=FILE");
         }
     }
 

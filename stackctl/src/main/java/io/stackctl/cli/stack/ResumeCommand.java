@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl service resume demo_web",
             "",
-            "This also resumes an update that was paused because tasks failed; the update continues with " + "the remaining tasks."
+            "This also resumes an update that was paused because tasks failed; the update continues with "
+                    + "the remaining tasks."
         })
 public final class ResumeCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl rollback --to 42 -m 'checkout is slow' demo",
             "",
             "Services, their images, and their secrets and configs are rolled back together, as a new revision.",
-            "Exit codes: 0 converged; 4 failed; 5 timed out; 6 tasks cannot be placed; 7 stack locked or " + "rollback superseded; 130 interrupted."
+            "Exit codes: 0 converged; 4 failed; 5 timed out; 6 tasks cannot be placed; 7 stack locked or "
+                    + "rollback superseded; 130 interrupted."
         })
 public final class RollbackCommand implements Callable<Integer> {
     private final CommandContext context;

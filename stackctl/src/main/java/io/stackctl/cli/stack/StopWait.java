@@ -50,7 +50,9 @@ final class StopWait {
         while (true) {
             Optional<Duration> left = timeLeft();
             if (left.filter(Duration::isZero).isPresent()) {
-                context.tell("timeout after " + Durations.brief(options.timeout) + ": tasks of " + stopped.name() + " are still running; the cluster continues to stop them. Check progress with: " + stopped.follow());
+                context.tell("timeout after " + Durations.brief(options.timeout) + ": tasks of " + stopped.name()
+                        + " are still running; the cluster continues to stop them. Check progress with: "
+                        + stopped.follow());
                 return ExitCode.TIMEOUT;
             }
             Duration wait =
@@ -69,7 +71,8 @@ final class StopWait {
                     context.clock().instant(),
                     left);
             // Do not wait for services that another client has started again.
-            var last = RemainingTasks.of(status.get(), service -> service.service().stopped());
+            var last =
+                    RemainingTasks.of(status.get(), service -> service.service().stopped());
             if (!last.mayEnd()) {
                 tell(stopped, last);
                 return ExitCode.SUCCESS;
@@ -86,14 +89,17 @@ final class StopWait {
 
     private void tell(Awaited stopped, RemainingTasks last) {
         if (!last.downNodes().isEmpty()) {
-            context.tell("tasks of " + stopped.name() + " remain on nodes that are down, and will stop when those nodes return: " + String.join(", ", last.downNodes()));
+            context.tell("tasks of " + stopped.name()
+                    + " remain on nodes that are down, and will stop when those nodes return: "
+                    + String.join(", ", last.downNodes()));
         }
     }
 
     private void interrupted(Awaited stopped) {
         context.terminal()
                 .err()
-                .println("\ninterrupted: the cluster continues to stop the tasks of " + stopped.name() + ". Check progress with: " + stopped.follow());
+                .println("\ninterrupted: the cluster continues to stop the tasks of " + stopped.name()
+                        + ". Check progress with: " + stopped.follow());
     }
 
     private Optional<Duration> timeLeft() {

@@ -1,11 +1,11 @@
 package io.stackctl.cli.swarm;
 
 import io.stackctl.cli.client.DisasterRecoveryClient.Label;
+import io.stackctl.cli.command.AtomicNewFile;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FileErrors;
-import io.stackctl.cli.command.AtomicNewFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
             "  stackctl cluster backup",
             "  stackctl cluster backup -o /backup/today.backup --passphrase-file /etc/stackctl/passphrase",
             "",
-            "The backup contains stacks and their history, secrets, configs, nodes, join tokens and the " + "root CA key. It does not contain named volumes.",
+            "The backup contains stacks and their history, secrets, configs, nodes, join tokens and the "
+                    + "root CA key. It does not contain named volumes.",
             "The cluster keeps running during the backup. An existing file is never overwritten."
         })
 public final class BackupClusterCommand implements Callable<Integer> {
@@ -59,7 +60,8 @@ public final class BackupClusterCommand implements Callable<Integer> {
                 tell(name, label, size);
             }
         } catch (FileAlreadyExistsException there) {
-            throw CommandException.error(name + " already exists, and a backup never overwrites a file: choose another name with -o");
+            throw CommandException.error(
+                    name + " already exists, and a backup never overwrites a file: choose another name with -o");
         } catch (IOException failure) {
             throw CommandException.error("cannot write " + name + ": " + FileErrors.reason(failure));
         }
@@ -68,13 +70,15 @@ public final class BackupClusterCommand implements Callable<Integer> {
     }
 
     private void tell(String name, Label label, long size) {
-        context.tell("cluster " + label.cluster() + " at revision " + label.revision() + ", " + size + " bytes: " + contents(label) + ", join tokens and the root CA key");
+        context.tell("cluster " + label.cluster() + " at revision " + label.revision() + ", " + size + " bytes: "
+                + contents(label) + ", join tokens and the root CA key");
         context.tell("");
         context.tell("To restore it, run this command on a host that is not part of a cluster:");
         context.tell("");
         context.tell("    stackctl cluster restore --advertise-addr ADDRESS " + name);
         context.tell("");
-        context.tell("Store the passphrase separately from the file. The backup cannot be read without it, and " + "anyone who has both controls the cluster.");
+        context.tell("Store the passphrase separately from the file. The backup cannot be read without it, and "
+                + "anyone who has both controls the cluster.");
     }
 
     /** Returns a summary such as {@code 3 nodes, 1 stack, ...}. */

@@ -1,10 +1,10 @@
 package io.stackctl.cli.swarm;
 
+import io.stackctl.cli.command.AtomicNewFile;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FileErrors;
-import io.stackctl.cli.command.AtomicNewFile;
 import io.stackctl.cli.command.ValidityOption;
 import io.stackctl.cli.context.ContextCertificate;
 import java.io.IOException;
@@ -33,8 +33,10 @@ import picocli.CommandLine.Parameters;
             "",
             "To use Docker's tools, open their port by starting the daemon with stackd --docker-listen 2376.",
             "The private key is generated locally and is never sent to the cluster.",
-            "The file contains the certificate, its key and the swarm's root certificates. Anyone who has " + "it has the same access as root on a manager.",
-            "The certificate is valid until it expires, it is revoked (swarm client rm), or the root CA " + "is rotated (swarm ca --rotate)."
+            "The file contains the certificate, its key and the swarm's root certificates. Anyone who has "
+                    + "it has the same access as root on a manager.",
+            "The certificate is valid until it expires, it is revoked (swarm client rm), or the root CA "
+                    + "is rotated (swarm ca --rotate)."
         })
 public final class CreateClientCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -45,7 +47,8 @@ public final class CreateClientCommand implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "File to write, readable only by you, or - for stdout (default: NAME.pem in the current directory)")
+            description =
+                    "File to write, readable only by you, or - for stdout (default: NAME.pem in the current directory)")
     private String output = "";
 
     @Option(
@@ -69,7 +72,8 @@ public final class CreateClientCommand implements Callable<Integer> {
         }
         if (output.equals("-")) {
             if (context.terminal().outIsTerminal()) {
-                throw CommandException.error("refusing to print a private key to a terminal: specify a file with -o, or redirect the output");
+                throw CommandException.error(
+                        "refusing to print a private key to a terminal: specify a file with -o, or redirect the output");
             }
             try (var client = context.connect()) {
                 context.print(client.certificates().issue(name, life).text());

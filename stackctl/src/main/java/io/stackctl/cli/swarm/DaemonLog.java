@@ -27,7 +27,8 @@ record DaemonLog(Path file, long from) {
         if (word.isPresent()) {
             return ": " + word.get().substring(WORD.length()) + " (full log: " + file + ")";
         }
-        return "; last lines of " + file + ":\n" + String.join("\n", lines.subList(Math.max(0, lines.size() - Limits.DAEMON_LOG_LINES), lines.size()));
+        return "; last lines of " + file + ":\n"
+                + String.join("\n", lines.subList(Math.max(0, lines.size() - Limits.DAEMON_LOG_LINES), lines.size()));
     }
 
     private List<String> lines() {

@@ -21,7 +21,8 @@ final class DaemonOptions {
     @Option(
             names = "--docker-host",
             paramLabel = "ADDRESS",
-            description = "Docker Engine address, if this command has to start the daemon (default: unix:///var/run/docker.sock)")
+            description =
+                    "Docker Engine address, if this command has to start the daemon (default: unix:///var/run/docker.sock)")
     private String engine = "";
 
     /** A connection to the daemon. {@code started} is true if this command started the daemon. */

@@ -65,7 +65,8 @@ final class DaemonStart {
         String home = System.getProperty(HOME, "");
         Path program = Path.of(home, "bin", "stackd");
         if (home.isEmpty() || !Files.isExecutable(program)) {
-            throw CommandException.error("no daemon is running at " + context.host() + ", and stackd is not installed next to stackctl; start stackd and try again");
+            throw CommandException.error("no daemon is running at " + context.host()
+                    + ", and stackd is not installed next to stackctl; start stackd and try again");
         }
         return program;
     }

@@ -14,14 +14,14 @@ final class DataPathSettings {
     @Option(
             names = "--data-path-port",
             paramLabel = "PORT",
-            description =
-                    "UDP port for overlay network traffic on all nodes (default: 4789)")
+            description = "UDP port for overlay network traffic on all nodes (default: 4789)")
     Optional<Integer> port = Optional.empty();
 
     @Option(
             names = "--data-path-range",
             paramLabel = "SUBNET",
-            description = "Address range that the routing mesh uses to forward published-port traffic between nodes " + "(default: 198.19.0.0/16)")
+            description = "Address range that the routing mesh uses to forward published-port traffic between nodes "
+                    + "(default: 198.19.0.0/16)")
     String range = "";
 
     @Option(

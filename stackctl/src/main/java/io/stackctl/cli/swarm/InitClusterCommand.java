@@ -25,7 +25,8 @@ import picocli.CommandLine.Option;
             "  stackctl swarm init --autolock",
             "",
             "Starts the daemon unless one is already running, for example under systemd.",
-            "With --autolock, a restarted manager cannot read its data or start tasks until you run " + "stackctl swarm unlock."
+            "With --autolock, a restarted manager cannot read its data or start tasks until you run "
+                    + "stackctl swarm unlock."
         })
 public final class InitClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -49,7 +50,10 @@ public final class InitClusterCommand implements Callable<Integer> {
             description = "Prefix length of the subnets allocated from the address pools (default: 24)")
     private int poolPrefix = 24;
 
-    @Option(names = "--task-history-limit", paramLabel = "COUNT", description = "Number of tasks to keep in each slot's history (default: 5)")
+    @Option(
+            names = "--task-history-limit",
+            paramLabel = "COUNT",
+            description = "Number of tasks to keep in each slot's history (default: 5)")
     private int taskHistory = 5;
 
     @Option(
@@ -64,7 +68,10 @@ public final class InitClusterCommand implements Callable<Integer> {
             description = "Time without a heartbeat after which a node is marked down (default: 5s)")
     private Optional<Duration> nodeDownAfter = Optional.empty();
 
-    @Option(names = "--ca-cert", paramLabel = "FILE", description = "Root CA certificate to use, in PEM format (default: generate a new root CA)")
+    @Option(
+            names = "--ca-cert",
+            paramLabel = "FILE",
+            description = "Root CA certificate to use, in PEM format (default: generate a new root CA)")
     private String root = "";
 
     @Option(names = "--ca-key", paramLabel = "FILE", description = "Private key for --ca-cert, in PEM format")
@@ -89,7 +96,8 @@ public final class InitClusterCommand implements Callable<Integer> {
 
     @Option(
             names = "--force-new-cluster",
-            description = "Recover from loss of quorum by making this node the only manager (same as stackctl cluster recover)")
+            description =
+                    "Recover from loss of quorum by making this node the only manager (same as stackctl cluster recover)")
     private boolean forceNewCluster;
 
     public InitClusterCommand(CommandContext context) {
@@ -137,7 +145,8 @@ public final class InitClusterCommand implements Callable<Integer> {
                 UnlockKeyCommand.printUnlock(context, made.unlockKey());
                 context.printLine("");
                 context.printLine(
-                        "A restarted manager starts no tasks until it is unlocked. If all managers reboot, the swarm " + "waits for the key.");
+                        "A restarted manager starts no tasks until it is unlocked. If all managers reboot, the swarm "
+                                + "waits for the key.");
             }
         }
         return ExitCode.SUCCESS.number();

@@ -36,7 +36,10 @@ public final class JoinClusterCommand implements Callable<Integer> {
     @Option(names = "--token", required = true, paramLabel = "TOKEN", description = "Token for entry into the swarm")
     private String token = "";
 
-    @Parameters(arity = "1..*", paramLabel = "HOST:PORT", description = "Addresses of one or more managers; the first that responds is used")
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "HOST:PORT",
+            description = "Addresses of one or more managers; the first that responds is used")
     private List<String> managers = new ArrayList<>();
 
     @Mixin
@@ -69,7 +72,10 @@ public final class JoinClusterCommand implements Callable<Integer> {
         try (var _ = new PeriodicNotice(
                 context,
                 Limits.JOIN_NOTICE,
-                waited -> "waiting for " + waited.toSeconds() + "s: no manager has accepted this node yet, or its connectivity to other nodes is being checked. " + String.join(", ", managers) + " may be unreachable, or the managers may have lost quorum; still trying")) {
+                waited -> "waiting for " + waited.toSeconds()
+                        + "s: no manager has accepted this node yet, or its connectivity to other nodes is being checked. "
+                        + String.join(", ", managers)
+                        + " may be unreachable, or the managers may have lost quorum; still trying")) {
             return client.swarm()
                     .join(new SwarmClient.Join(
                             token,

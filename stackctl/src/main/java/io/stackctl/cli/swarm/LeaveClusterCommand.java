@@ -16,7 +16,8 @@ import picocli.CommandLine.Option;
             "  stackctl swarm leave",
             "  stackctl swarm leave --force",
             "",
-            "When the last manager leaves, all swarm state is deleted, including stacks, secrets and " + "configs. Named volumes are kept."
+            "When the last manager leaves, all swarm state is deleted, including stacks, secrets and "
+                    + "configs. Named volumes are kept."
         })
 public final class LeaveClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -36,7 +37,8 @@ public final class LeaveClusterCommand implements Callable<Integer> {
                 var _ = new PeriodicNotice(
                         context,
                         Limits.LEAVE_NOTICE,
-                        waited -> "waiting for " + waited.toSeconds() + "s: this node's containers are stopping; any that are still running after one minute are killed")) {
+                        waited -> "waiting for " + waited.toSeconds()
+                                + "s: this node's containers are stopping; any that are still running after one minute are killed")) {
             client.leaveCluster(force).forEach(warning -> context.tell("WARNING: " + warning));
         }
         context.printLine("Node left the swarm.");

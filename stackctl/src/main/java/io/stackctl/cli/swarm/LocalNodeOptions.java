@@ -20,14 +20,15 @@ final class LocalNodeOptions {
     @Option(
             names = "--manager-addr",
             paramLabel = "HOST:PORT",
-            description = "Current address of a manager, if the node cannot reach any manager it knows (this node only)")
+            description =
+                    "Current address of a manager, if the node cannot reach any manager it knows (this node only)")
     private String manager = "";
 
     @Option(
             names = "--published-ports",
             paramLabel = "nftables|proxy",
-            description =
-                    "How to route published ports: nftables or proxy (this node only). With nftables, tasks see " + "the client's IP address, and the host's input firewall rules do not apply")
+            description = "How to route published ports: nftables or proxy (this node only). With nftables, tasks see "
+                    + "the client's IP address, and the host's input firewall rules do not apply")
     private String ports = "";
 
     @Option(

@@ -23,8 +23,8 @@ final class PassphraseOption {
     @Option(
             names = "--passphrase-file",
             paramLabel = "file|-",
-            description =
-                    "Read the passphrase from the first line of this file, or - for stdin (default: the systemd " + "credential stackctl-backup-passphrase, otherwise prompt)")
+            description = "Read the passphrase from the first line of this file, or - for stdin (default: the systemd "
+                    + "credential stackctl-backup-passphrase, otherwise prompt)")
     private String file = "";
 
     /** {@code twice} asks for confirmation, to catch typos in a new passphrase. */
@@ -67,9 +67,10 @@ final class PassphraseOption {
     private static String asked(CommandContext context, boolean twice) throws CommandException {
         var first = context.terminal()
                 .hidden("Backup passphrase: ")
-                .orElseThrow(() ->
-                        CommandException.error("no passphrase given: provide one with --passphrase-file"));
-        if (twice && !first.equals(context.terminal().hidden("Repeat the passphrase: ").orElse(""))) {
+                .orElseThrow(() -> CommandException.error("no passphrase given: provide one with --passphrase-file"));
+        if (twice
+                && !first.equals(
+                        context.terminal().hidden("Repeat the passphrase: ").orElse(""))) {
             throw CommandException.error("the passphrases do not match");
         }
         return first;

@@ -16,7 +16,8 @@ import picocli.CommandLine.Mixin;
         footer = {
             "  stackctl cluster recover",
             "",
-            "Run it on the manager that stayed up longest. Stacks, secrets, workers and running " + "containers are kept.",
+            "Run it on the manager that stayed up longest. Stacks, secrets, workers and running "
+                    + "containers are kept.",
             "The other managers are removed from the cluster and must not be restarted with their old data.",
             "The command is refused while a quorum of managers responds."
         })
@@ -40,7 +41,8 @@ public final class RecoverClusterCommand implements Callable<Integer> {
 
     static void recover(CommandContext context, ClusterClient client) throws ClusterException {
         var recovered = client.disaster().recover();
-        context.printLine("Cluster " + recovered.cluster() + " recovered: current node (" + recovered.node() + ") is now its only manager.");
+        context.printLine("Cluster " + recovered.cluster() + " recovered: current node (" + recovered.node()
+                + ") is now its only manager.");
         context.printLine("");
         RemovedManagersNotice.tell(context, recovered.dropped());
         JoinTokenCommand.printJoin(context, Node.Role.WORKER, recovered.workerToken());

@@ -11,6 +11,9 @@ final class RemovedManagersNotice {
         if (names.isEmpty()) {
             return;
         }
-        context.tell("Removed from the cluster: " + String.join(", ", names) + ". These nodes still consider themselves managers. Run \"stackctl swarm leave --force\" on " + "each of them, before its daemon starts again or immediately if it is running, and then join " + "it again.");
+        context.tell("Removed from the cluster: " + String.join(", ", names)
+                + ". These nodes still consider themselves managers. Run \"stackctl swarm leave --force\" on "
+                + "each of them, before its daemon starts again or immediately if it is running, and then join "
+                + "it again.");
     }
 }

@@ -24,9 +24,12 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl cluster restore --advertise-addr 192.168.1.10 stackctl-20260102-030405.backup",
             "",
-            "Use this command when all managers are lost. The host must not be part of a cluster. The " + "daemon is started if it is not running.",
-            "Workers reconnect automatically if they can reach this node at a manager address that they " + "already know.",
-            "All other nodes, including the former managers, must leave (stackctl swarm leave --force) " + "and join again."
+            "Use this command when all managers are lost. The host must not be part of a cluster. The "
+                    + "daemon is started if it is not running.",
+            "Workers reconnect automatically if they can reach this node at a manager address that they "
+                    + "already know.",
+            "All other nodes, including the former managers, must leave (stackctl swarm leave --force) "
+                    + "and join again."
         })
 public final class RestoreClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -53,7 +56,8 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     @Option(
             names = "--node",
             paramLabel = "NAME|ID",
-            description = "Manager in the backup that this node replaces (default: the manager on which the backup was taken)")
+            description =
+                    "Manager in the backup that this node replaces (default: the manager on which the backup was taken)")
     private String node = "";
 
     @Parameters(paramLabel = "FILE", description = "Backup file to restore")
@@ -91,7 +95,8 @@ public final class RestoreClusterCommand implements Callable<Integer> {
 
     private void tell(DisasterRecoveryClient.Restored restored) {
         var label = restored.label();
-        context.printLine("Cluster " + label.cluster() + " restored to its state at " + label.takenAt() + " (revision " + label.revision() + "): " + BackupClusterCommand.contents(label) + ".");
+        context.printLine("Cluster " + label.cluster() + " restored to its state at " + label.takenAt() + " (revision "
+                + label.revision() + "): " + BackupClusterCommand.contents(label) + ".");
         context.printLine("Current node (" + restored.node() + ") is its only manager.");
         context.printLine("");
         RemovedManagersNotice.tell(context, restored.dropped());

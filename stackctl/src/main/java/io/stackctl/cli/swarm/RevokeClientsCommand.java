@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
             "  stackctl swarm client rm ci",
             "  stackctl swarm client rm 2xk3",
             "",
-            "A name revokes all certificates with that name. Managers reject revoked certificates " + "immediately and close their connections."
+            "A name revokes all certificates with that name. Managers reject revoked certificates "
+                    + "immediately and close their connections."
         })
 public final class RevokeClientsCommand implements Callable<Integer> {
     private final CommandContext context;

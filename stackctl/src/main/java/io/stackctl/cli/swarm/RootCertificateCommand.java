@@ -23,8 +23,10 @@ import picocli.CommandLine.Option;
             "  stackctl swarm ca --rotate --ca-cert root.pem --ca-key root.key",
             "  stackctl swarm ca --rotate --ca-cert root.pem --external-ca protocol=cfssl,url=https://ca.example.com/sign",
             "",
-            "The old root CA cross-signs the new one until every node has a certificate from the new CA. " + "The rotation waits for a node that is down until it returns or is removed.",
-            "The join tokens change when the rotation completes. Interrupting the command does not stop " + "the rotation."
+            "The old root CA cross-signs the new one until every node has a certificate from the new CA. "
+                    + "The rotation waits for a node that is down until it returns or is removed.",
+            "The join tokens change when the rotation completes. Interrupting the command does not stop "
+                    + "the rotation."
         })
 public final class RootCertificateCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -34,13 +36,22 @@ public final class RootCertificateCommand implements Callable<Integer> {
             description = "Rotate the swarm CA: if no certificate or key are provided, new ones will be generated")
     private boolean rotate;
 
-    @Option(names = "--ca-cert", paramLabel = "FILE", description = "New root CA certificate, in PEM format (requires --rotate)")
+    @Option(
+            names = "--ca-cert",
+            paramLabel = "FILE",
+            description = "New root CA certificate, in PEM format (requires --rotate)")
     private String root = "";
 
-    @Option(names = "--ca-key", paramLabel = "FILE", description = "Private key of the new root CA, in PEM (PKCS #8) format (requires --rotate)")
+    @Option(
+            names = "--ca-key",
+            paramLabel = "FILE",
+            description = "Private key of the new root CA, in PEM (PKCS #8) format (requires --rotate)")
     private String rootKey = "";
 
-    @Option(names = "--cert-expiry", paramLabel = "DURATION", description = "Validity period for node certificates, e.g. 720h (requires --rotate)")
+    @Option(
+            names = "--cert-expiry",
+            paramLabel = "DURATION",
+            description = "Validity period for node certificates, e.g. 720h (requires --rotate)")
     private Optional<Duration> certificateLife = Optional.empty();
 
     @Mixin
@@ -78,7 +89,9 @@ public final class RootCertificateCommand implements Callable<Integer> {
                 if (context.host() instanceof HostAddress.Tcp
                         && begun.certificate().isEmpty()) {
                     context.tell(
-                            "The rotation is complete, so the client certificate that this command used is no longer " + "valid. Create a new one on a manager with: stackctl swarm client create; for a context, run: " + "stackctl context update NAME --certificate-from ssh://root@MANAGER");
+                            "The rotation is complete, so the client certificate that this command used is no longer "
+                                    + "valid. Create a new one on a manager with: stackctl swarm client create; for a context, run: "
+                                    + "stackctl context update NAME --certificate-from ssh://root@MANAGER");
                 }
                 context.print(root);
             }

@@ -11,7 +11,10 @@ import picocli.CommandLine.Option;
 final class SnapshotOptions {
     private static final int INTERVAL = 10_000;
 
-    @Option(names = "--max-snapshots", paramLabel = "COUNT", description = "Number of older Raft snapshots to keep; only 0 is supported")
+    @Option(
+            names = "--max-snapshots",
+            paramLabel = "COUNT",
+            description = "Number of older Raft snapshots to keep; only 0 is supported")
     private Optional<Integer> most = Optional.empty();
 
     @Option(
@@ -27,10 +30,12 @@ final class SnapshotOptions {
     void check() throws CommandException {
         if (most.map(count -> count != 0).orElse(false)) {
             throw CommandException.error(
-                    "--max-snapshots: only the newest snapshot is kept, because an older one could not be reused; " + "omit the flag and keep copies of the data directory instead");
+                    "--max-snapshots: only the newest snapshot is kept, because an older one could not be reused; "
+                            + "omit the flag and keep copies of the data directory instead");
         }
         if (interval.map(entries -> entries != INTERVAL).orElse(false)) {
-            throw CommandException.error("--snapshot-interval: a snapshot is always taken after " + INTERVAL + " entries or 64 MiB of log, whichever comes first; omit the flag");
+            throw CommandException.error("--snapshot-interval: a snapshot is always taken after " + INTERVAL
+                    + " entries or 64 MiB of log, whichever comes first; omit the flag");
         }
     }
 }

@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
             "  stackctl swarm unlock-key",
             "  stackctl swarm unlock-key --rotate",
             "",
-            "After a rotation, each manager locks its data with the new key. A manager that is down needs " + "the old key for its next start.",
+            "After a rotation, each manager locks its data with the new key. A manager that is down needs "
+                    + "the old key for its next start.",
             "Keep the old key until every manager has been online since the rotation."
         })
 public final class UnlockKeyCommand implements Callable<Integer> {

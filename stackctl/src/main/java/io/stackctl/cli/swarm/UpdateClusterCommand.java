@@ -25,7 +25,8 @@ import picocli.CommandLine.Spec;
             "  stackctl swarm update --advertise-addr 192.0.2.7",
             "  stackctl swarm update --data-path-port 7789",
             "",
-            "The address options and --published-ports apply only to the node whose daemon receives the " + "command. Run it on that node, before or after its address changes."
+            "The address options and --published-ports apply only to the node whose daemon receives the "
+                    + "command. Run it on that node, before or after its address changes."
         })
 public final class UpdateClusterCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -33,13 +34,17 @@ public final class UpdateClusterCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--task-history-limit", paramLabel = "COUNT", description = "Number of tasks to keep in each slot's history")
+    @Option(
+            names = "--task-history-limit",
+            paramLabel = "COUNT",
+            description = "Number of tasks to keep in each slot's history")
     private Optional<Integer> taskHistory = Optional.empty();
 
     @Option(
             names = "--cert-expiry",
             paramLabel = "DURATION",
-            description = "Validity period for node certificates, e.g. 720h; applies from each certificate's next renewal")
+            description =
+                    "Validity period for node certificates, e.g. 720h; applies from each certificate's next renewal")
     private Optional<Duration> certificateLife = Optional.empty();
 
     @Option(
@@ -106,7 +111,8 @@ public final class UpdateClusterCommand implements Callable<Integer> {
     private int moved() throws Exception {
         if (changesSwarm()) {
             throw CommandException.error(
-                    "--advertise-addr, --listen-addr, --data-path-addr, --manager-addr and --published-ports " + "apply only to this node: pass swarm-wide options in a separate command");
+                    "--advertise-addr, --listen-addr, --data-path-addr, --manager-addr and --published-ports "
+                            + "apply only to this node: pass swarm-wide options in a separate command");
         }
         try (var client = context.connect()) {
             var address = client.swarm().move(move.move());
@@ -118,7 +124,8 @@ public final class UpdateClusterCommand implements Callable<Integer> {
             }
             context.printLine(
                     address.startsWith(":")
-                            ? "This node is now reachable at the source address of its connections, on port " + address.substring(1) + "."
+                            ? "This node is now reachable at the source address of its connections, on port "
+                                    + address.substring(1) + "."
                             : "This node is now reachable at " + address + ".");
         }
         return ExitCode.SUCCESS.number();

@@ -55,7 +55,10 @@ public final class TopCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Parameters(arity = "0..*", paramLabel = "STACK|SERVICE", description = "Show only these stacks or services (default: all)")
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "STACK|SERVICE",
+            description = "Show only these stacks or services (default: all)")
     private List<String> names = List.of();
 
     @Option(

@@ -56,7 +56,8 @@ public record AwaitedStack(String name, String verb) implements Awaited {
 
     @Override
     public String removed() {
-        return "stack " + name + " was removed " + (verb.equals(DEPLOY) ? "while it was being deployed" : "in the meantime");
+        return "stack " + name + " was removed "
+                + (verb.equals(DEPLOY) ? "while it was being deployed" : "in the meantime");
     }
 
     @Override

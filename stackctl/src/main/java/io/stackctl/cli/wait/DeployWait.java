@@ -143,7 +143,8 @@ public final class DeployWait {
 
     private ExitCode canary(String how) {
         printer.end();
-        context.tell("canary of " + awaited.name() + " is serving: " + how + ". Continue with: stackctl promote " + awaited.name() + ", or roll back with: stackctl abort " + awaited.name());
+        context.tell("canary of " + awaited.name() + " is serving: " + how + ". Continue with: stackctl promote "
+                + awaited.name() + ", or roll back with: stackctl abort " + awaited.name());
         printer.over(Optional.empty());
         return ExitCode.SUCCESS;
     }
@@ -175,7 +176,8 @@ public final class DeployWait {
     private void interrupted() {
         context.terminal()
                 .err()
-                .println("\ninterrupted: the rollout of " + awaited.name() + " continues in the cluster. Follow it with: " + awaited.follow() + awaited.again());
+                .println("\ninterrupted: the rollout of " + awaited.name()
+                        + " continues in the cluster. Follow it with: " + awaited.follow() + awaited.again());
         over("interrupted: the rollout continues in the cluster");
     }
 

@@ -36,7 +36,8 @@ class FirstReachableManagerTest {
 
     private static HostAddress.Tcp first(String... names) throws Exception {
         return FirstReachableManager.of(
-                List.of(names).stream().map(FirstReachableManagerTest::host).toList(), FirstReachableManagerTest::probe);
+                List.of(names).stream().map(FirstReachableManagerTest::host).toList(),
+                FirstReachableManagerTest::probe);
     }
 
     @Test

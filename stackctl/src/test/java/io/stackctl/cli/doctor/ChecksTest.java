@@ -237,7 +237,8 @@ class ChecksTest {
         assertThat(cluster("id-m1", manager("m1", Node.State.READY), behind))
                 .extracting(Finding::text)
                 .contains(expected);
-        assertThat(OutOfSyncNodes.warnings(List.of(failing, behind))).containsExactly("WARNING: node w1 is " + expected);
+        assertThat(OutOfSyncNodes.warnings(List.of(failing, behind)))
+                .containsExactly("WARNING: node w1 is " + expected);
     }
 
     @Test

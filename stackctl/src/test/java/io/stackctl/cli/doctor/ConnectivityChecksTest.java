@@ -46,7 +46,8 @@ class ConnectivityChecksTest {
                 .map(name -> new NetworkPaths.Member("id-" + name, ""))
                 .toList();
         return new ConnectivityChecks(
-                        MACHINES.stream().map(ConnectivityChecksTest::node).toList(), new NetworkPaths(members, ways, 4789, 4788))
+                        MACHINES.stream().map(ConnectivityChecksTest::node).toList(),
+                        new NetworkPaths(members, ways, 4789, 4788))
                 .run();
     }
 
@@ -97,7 +98,8 @@ class ConnectivityChecksTest {
     @Test
     void aWayThatTakesLessThanTheInterfacesIsToldWithWhatItTakes() {
         assertThat(found(way -> touches(way, "m2")
-                        ? new NetworkPath(way.from(), way.to(), "", true, true, true, 1450, 1350, "no data passes", false)
+                        ? new NetworkPath(
+                                way.from(), way.to(), "", true, true, true, 1450, 1350, "no data passes", false)
                         : way))
                 .singleElement()
                 .satisfies(finding -> {
@@ -113,7 +115,8 @@ class ConnectivityChecksTest {
     @Test
     void tcpThatHangsWhereDatagramsPassIsToldOfTheCardThatWritesWrongChecksums() {
         assertThat(found(way -> touches(way, "m1")
-                        ? new NetworkPath(way.from(), way.to(), "", true, true, true, 1450, 1450, "no data passes", false)
+                        ? new NetworkPath(
+                                way.from(), way.to(), "", true, true, true, 1450, 1450, "no data passes", false)
                         : way))
                 .singleElement()
                 .satisfies(finding -> {

@@ -137,7 +137,9 @@ class ConnectionTableTest {
                 connection("udp", 3, "fd00::1", 8080, "fd01::2"),
                 connection("udp", 4, "fd00::1", 8080, "fd01::3"));
 
-        forget(ConnectionSelector.answeredBy(ofLiteral(GONE)), ConnectionSelector.datagramsAnsweredBy(ofLiteral("fd01::2")));
+        forget(
+                ConnectionSelector.answeredBy(ofLiteral(GONE)),
+                ConnectionSelector.datagramsAnsweredBy(ofLiteral("fd01::2")));
 
         assertThat(remembered()).containsExactly(2, 4);
     }

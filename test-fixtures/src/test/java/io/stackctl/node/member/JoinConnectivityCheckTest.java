@@ -94,7 +94,8 @@ class JoinConnectivityCheckTest {
                 InProcessServerBuilder.forName(name).addService(manager).build().start();
         var channel = InProcessChannelBuilder.forName(name).build();
         try {
-            return new JoinConnectivityCheck(new NodeId(SELF), ManagerChannels.always(() -> channel), () -> Optional.of(others))
+            return new JoinConnectivityCheck(
+                            new NodeId(SELF), ManagerChannels.always(() -> channel), () -> Optional.of(others))
                     .warning();
         } finally {
             channel.shutdownNow();

@@ -88,7 +88,8 @@ final class NodeNetworkTest {
 
     @Test
     void aPortThatLeadsToOtherNodesTooGoesToTheTaskHereAlone() {
-        var own = LocalPortFilter.of(picture().with(HERE).serving(80, HERE, ELSEWHERE).build());
+        var own = LocalPortFilter.of(
+                picture().with(HERE).serving(80, HERE, ELSEWHERE).build());
         assertThat(own.frontends())
                 .singleElement()
                 .satisfies(frontend -> assertThat(frontend.backends())

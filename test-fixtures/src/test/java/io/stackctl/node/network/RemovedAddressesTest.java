@@ -46,8 +46,9 @@ class RemovedAddressesTest {
                         4789,
                         nodes,
                         Transit.USUAL_PREFIX,
-                        Immutable.sorted(
-                                Stream.of(down).map(RemovedAddressesTest::address).toList()))),
+                        Immutable.sorted(Stream.of(down)
+                                .map(RemovedAddressesTest::address)
+                                .toList()))),
                 Immutable.emptyMap());
     }
 

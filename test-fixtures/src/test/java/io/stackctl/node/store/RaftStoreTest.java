@@ -179,7 +179,8 @@ class RaftStoreTest {
             var first = Writes.next(store.state());
             assertThat(store.propose(first, term + 1)).isEqualTo(new ProposalOutcome.NotLeader());
             assertThat(store.propose(first, term)).isEqualTo(new ProposalOutcome.Applied(new Revision(1)));
-            assertThat(store.propose(first, term)).isEqualTo(new ProposalOutcome.Stale(new Revision(0), new Revision(1)));
+            assertThat(store.propose(first, term))
+                    .isEqualTo(new ProposalOutcome.Stale(new Revision(0), new Revision(1)));
             assertThat(store.state().revision()).isEqualTo(new Revision(1));
             assertThat(recorder.applied).containsExactly(first);
         }

@@ -43,7 +43,8 @@ class TransactionDryRunTest {
         var state = ClusterState.EMPTY;
         state = state.with(new Change.PutSettings(state.settings().withFormat(format)));
         var put = new Change.PutTask(task.reporting(task.status().warning(warnings)));
-        return TransactionDryRun.of(state, new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(put)));
+        return TransactionDryRun.of(
+                state, new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of(put)));
     }
 
     @Test

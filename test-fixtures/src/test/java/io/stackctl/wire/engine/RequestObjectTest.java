@@ -13,7 +13,8 @@ class RequestObjectTest {
     void aFieldMayBeginWithASmallLetter() throws Exception {
         var mode = JsonNodeFactory.instance.objectNode();
         mode.putObject("replicated").put("Replicas", 2);
-        assertThat(new RequestObject("Mode", mode).part("Replicated").count("Replicas")).isEqualTo(2);
+        assertThat(new RequestObject("Mode", mode).part("Replicated").count("Replicas"))
+                .isEqualTo(2);
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.stackctl.node.agent.lease;
 
 import io.stackctl.cluster.TaskKey;
-import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.agent.thread.Threads;
+import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.Labels;
@@ -135,7 +135,10 @@ public final class LeaseKeeper implements AutoCloseable {
             troubled.remove(task.key());
         } catch (RuntimeFailure failure) {
             if (troubled.add(task.key())) {
-                LOG.warn("cannot stop task {}, so it may run past its lease: {}", task.key().task(), failure.text());
+                LOG.warn(
+                        "cannot stop task {}, so it may run past its lease: {}",
+                        task.key().task(),
+                        failure.text());
             }
         }
     }

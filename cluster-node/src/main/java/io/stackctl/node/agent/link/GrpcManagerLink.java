@@ -78,7 +78,9 @@ public final class GrpcManagerLink implements ManagerLink {
     }
 
     private record GrpcSession(
-            BlockingClientCall<AgentMessage, ManagerMessage> call, InboundActivityTracer arrivals, ManagerChannels channels)
+            BlockingClientCall<AgentMessage, ManagerMessage> call,
+            InboundActivityTracer arrivals,
+            ManagerChannels channels)
             implements Session {
         @Override
         public void send(AgentMessage message) throws LinkBroken, InterruptedException {

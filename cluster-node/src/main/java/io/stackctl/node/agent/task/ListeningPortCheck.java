@@ -113,7 +113,9 @@ final class ListeningPortCheck {
 
     private static String complaint(Set<Integer> ports, OpenPorts open) {
         var inside = ports.stream().filter(open.loopback()::contains).findFirst();
-        return inside.map(port -> "the container listens on port " + port + " only on the loopback interface; configure it to listen on 0.0.0.0 instead of 127.0.0.1")
-                .orElseGet(() -> "nothing in the container is listening on port " + ports.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
+        return inside.map(port -> "the container listens on port " + port
+                        + " only on the loopback interface; configure it to listen on 0.0.0.0 instead of 127.0.0.1")
+                .orElseGet(() -> "nothing in the container is listening on port "
+                        + ports.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
     }
 }

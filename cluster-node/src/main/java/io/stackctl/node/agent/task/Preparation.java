@@ -107,7 +107,8 @@ final class Preparation {
             return pulled || policy != PullPolicy.MISSING || !renews(service, image);
         }
         if (policy == PullPolicy.NEVER) {
-            throw new RuntimeFailure(Kind.REFUSED, "image " + image + " is not on this node, and the pull policy is never");
+            throw new RuntimeFailure(
+                    Kind.REFUSED, "image " + image + " is not on this node, and the pull policy is never");
         }
         var started = tools.images().pull(image, tools.logins().find(service, image));
         pull = Optional.of(started);

@@ -83,11 +83,10 @@ public final class StaleTaskBarrier implements AutoCloseable {
     /** Returns why tasks may not start yet, if there is a reason. */
     synchronized Optional<String> obstacle() {
         if (!ending.isEmpty()) {
-            return Optional.of("waiting for stale tasks on this node to stop: task " + ending.first().task() + (ending.size() == 1 ? "" : " and " + (ending.size() - 1) + " more"));
+            return Optional.of("waiting for stale tasks on this node to stop: task "
+                    + ending.first().task() + (ending.size() == 1 ? "" : " and " + (ending.size() - 1) + " more"));
         }
-        return strangers
-                ? Optional.of("waiting for this node to check for stale containers")
-                : Optional.empty();
+        return strangers ? Optional.of("waiting for this node to check for stale containers") : Optional.empty();
     }
 
     private void await() {

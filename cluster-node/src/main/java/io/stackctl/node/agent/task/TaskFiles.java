@@ -111,7 +111,8 @@ final class TaskFiles {
                     .decode(ByteBuffer.wrap(content.toArray()))
                     .toString();
         } catch (CharacterCodingException _) {
-            throw TemplateException.executing("templates and the secrets and configs that they include must be UTF-8 text");
+            throw TemplateException.executing(
+                    "templates and the secrets and configs that they include must be UTF-8 text");
         }
     }
 

@@ -60,7 +60,8 @@ public final class TaskRunner implements Runnable {
      * @param fresh whether the task has never been on this node
      * @param onRemoved called after the task's container is removed
      */
-    public TaskRunner(TaskRunnerContext tools, Orders orders, Optional<Status> recorded, boolean fresh, Runnable onRemoved) {
+    public TaskRunner(
+            TaskRunnerContext tools, Orders orders, Optional<Status> recorded, boolean fresh, Runnable onRemoved) {
         this.key = orders.assignment().key();
         this.tools = tools;
         this.onRemoved = onRemoved;
@@ -282,7 +283,8 @@ public final class TaskRunner implements Runnable {
     private Next listen(TaskAssignment task, ContainerState container) {
         failures = 0; // This step is polled often, so occasional failures must not add up to the limit.
         if (tracker.isHindered()) {
-            return Next.AGAIN; // This step clears the engine failure. Check again, because the earlier error may still apply.
+            return Next.AGAIN; // This step clears the engine failure. Check again, because the earlier error may still
+            // apply.
         }
         if (tracker.phase() == Phase.STARTING || tracker.status().error().isPresent()) {
             waitsForPicture = true; // An update may correct the service's ports.

@@ -45,7 +45,8 @@ final class ClientCertificateCalls {
             var made = made(Certificates.trust(publisher.state()), message.getRequestId(), message);
             try {
                 // The certificate grants no access until this request commits, so a discarded certificate is harmless.
-                Replies.await(loop.ask(new ClientCertificateRequests.Admit(new RequestId(message.getRequestId()), made.client())));
+                Replies.await(loop.ask(
+                        new ClientCertificateRequests.Admit(new RequestId(message.getRequestId()), made.client())));
                 return reply(made);
             } catch (StatusException refused) {
                 if (ClientCertificateRequests.outlives(made.client(), Certificates.trust(publisher.state()))) {
@@ -63,7 +64,8 @@ final class ClientCertificateCalls {
      *
      * @param request the ID of the request for the certificate
      */
-    Certificates.IssuedClientCertificate made(Trust trust, String request, IssueClientCertificateRequest message) throws StatusException {
+    Certificates.IssuedClientCertificate made(Trust trust, String request, IssueClientCertificateRequest message)
+            throws StatusException {
         var life = Duration.ofSeconds(message.getLifeSeconds());
         check(message.getName(), life);
         var id = new ClientId(DerivedId.of(publisher.state(), request));
@@ -86,7 +88,8 @@ final class ClientCertificateCalls {
                     "client name \"" + name + "\" is invalid, names are validated against regexp \"^" + NAME + "$\"");
         }
         if (life.compareTo(ClientLimits.LIFE_LEAST) < 0 || life.compareTo(ClientLimits.LIFE) > 0) {
-            throw invalid("the lifetime of a client certificate must be between " + ClientLimits.LIFE_LEAST.toMinutes() + " minutes and " + ClientLimits.LIFE.toDays() + " days");
+            throw invalid("the lifetime of a client certificate must be between " + ClientLimits.LIFE_LEAST.toMinutes()
+                    + " minutes and " + ClientLimits.LIFE.toDays() + " days");
         }
     }
 
@@ -106,7 +109,8 @@ final class ClientCertificateCalls {
     }
 
     RemoveContentsReply revoke(RemoveContentsRequest message) throws StatusException, InterruptedException {
-        var request = new ClientCertificateRequests.Revoke(new RequestId(message.getRequestId()), message.getNamesOrIdsList());
+        var request = new ClientCertificateRequests.Revoke(
+                new RequestId(message.getRequestId()), message.getNamesOrIdsList());
         return ServiceMessages.reply(Replies.await(loop.ask(request)));
     }
 }

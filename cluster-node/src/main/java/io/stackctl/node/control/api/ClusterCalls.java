@@ -220,13 +220,15 @@ final class ClusterCalls {
     }
 
     /** Issues a certificate under the new root for a caller whose certificate was issued under the old root. */
-    private Optional<Certificates.IssuedClientCertificate> client(Trust begun, RotateRootRequest message) throws StatusException {
+    private Optional<Certificates.IssuedClientCertificate> client(Trust begun, RotateRootRequest message)
+            throws StatusException {
         return message.hasClient()
                 ? Optional.of(clients.made(begun, message.getRequestId(), message.getClient()))
                 : Optional.empty();
     }
 
-    private static RotateRootReply rotating(Revision revision, Trust begun, Optional<Certificates.IssuedClientCertificate> client) {
+    private static RotateRootReply rotating(
+            Revision revision, Trust begun, Optional<Certificates.IssuedClientCertificate> client) {
         var reply = RotateRootReply.newBuilder().setRevision(revision.value()).setRoot(begun.issuingRoot());
         client.map(ClientCertificateCalls::reply).ifPresent(reply::setClient);
         return reply.build();

@@ -53,7 +53,13 @@ final class DataPathWarning {
 
     private static String text(String network, List<String> nodes) {
         boolean one = nodes.size() == 1;
-        return "containers on " + (one ? "node " : "nodes ") + String.join(", ", nodes) + " cannot reach containers on other nodes, and tasks on network " + network + " may be scheduled there. Possible causes: " + (one ? "the node runs" : "the nodes run") + " an older daemon; the host lacks iproute2, nftables or kernel VXLAN support; or the " + "advertised address is a host name or an IPv6 address (set an IPv4 address with swarm join " + "--data-path-addr). To keep services on one node, use a placement constraint such as " + "node.hostname == NAME";
+        return "containers on " + (one ? "node " : "nodes ") + String.join(", ", nodes)
+                + " cannot reach containers on other nodes, and tasks on network " + network
+                + " may be scheduled there. Possible causes: " + (one ? "the node runs" : "the nodes run")
+                + " an older daemon; the host lacks iproute2, nftables or kernel VXLAN support; or the "
+                + "advertised address is a host name or an IPv6 address (set an IPv4 address with swarm join "
+                + "--data-path-addr). To keep services on one node, use a placement constraint such as "
+                + "node.hostname == NAME";
     }
 
     private boolean mayBeSplit(String network) {

@@ -95,8 +95,8 @@ public final class StackLocks {
                 return takeOver(earlier, stacks);
             }
             if (claims.size() >= StackLockLimits.CLAIMS) {
-                throw Replies.refused(
-                        Refusal.of(Refusal.Kind.LOCKED, "too many clients are waiting for locks (" + claims.size() + ")"));
+                throw Replies.refused(Refusal.of(
+                        Refusal.Kind.LOCKED, "too many clients are waiting for locks (" + claims.size() + ")"));
             }
             var claim = new Claim(token, ++calls, stacks, who, what, clock.instant());
             add(claim);

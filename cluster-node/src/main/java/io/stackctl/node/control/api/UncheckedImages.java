@@ -33,8 +33,7 @@ record UncheckedImages(List<String> services, List<String> warnings) {
                 return; // The compose file already pins this image.
             }
             services.addAll(names);
-            warnings.add(
-                    "cannot resolve the digest of image " + image + " for " + named(names) + ": " + reason);
+            warnings.add("cannot resolve the digest of image " + image + " for " + named(names) + ": " + reason);
         });
         return new UncheckedImages(services, warnings);
     }

@@ -98,7 +98,8 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         private void start(ExecStart start) throws StatusException, InterruptedException {
             if (broker.size() >= ExecLimits.COMMANDS) {
                 throw Status.RESOURCE_EXHAUSTED
-                        .withDescription("the manager has reached its limit of " + ExecLimits.COMMANDS + " concurrent commands")
+                        .withDescription(
+                                "the manager has reached its limit of " + ExecLimits.COMMANDS + " concurrent commands")
                         .asException();
             }
             var state = publisher.state();
@@ -141,7 +142,8 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         }
 
         private void gone() {
-            passage.fail(Status.CANCELLED.withDescription("the client disconnected").asException());
+            passage.fail(
+                    Status.CANCELLED.withDescription("the client disconnected").asException());
         }
 
         @Override
@@ -181,7 +183,8 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         boolean command = start.getUseCase() == ExecStart.UseCase.USE_NOT_SET;
         if (!session.takesCommands() || (!command && session.formats() < ExecLimits.FORMAT_OF_USES)) {
             throw Status.FAILED_PRECONDITION
-                    .withDescription("the daemon on node " + hostname(state, node) + " is too old to support this operation remotely; upgrade it")
+                    .withDescription("the daemon on node " + hostname(state, node)
+                            + " is too old to support this operation remotely; upgrade it")
                     .asException();
         }
         return session;

@@ -91,7 +91,9 @@ public final class ReadRouter {
         }
         return refused(
                 Status.UNAVAILABLE,
-                "The swarm does not have a leader. It's possible that too few managers are online. Make sure " + "more than half of the managers are online. Use --stale to read this manager's last known " + "state.");
+                "The swarm does not have a leader. It's possible that too few managers are online. Make sure "
+                        + "more than half of the managers are online. Use --stale to read this manager's last known "
+                        + "state.");
     }
 
     /**

@@ -66,7 +66,13 @@ public final class Recovery {
     private static String healthy(Quorum now) {
         return now.voters().size() == 1
                 ? "this manager is already the only manager: there is nothing to recover"
-                : "the swarm has a quorum, and " + now.leader().map(Peer::node).map(node -> node + " is the leader").orElse("one of the managers is the leader") + ": there is nothing to recover. To remove lost managers, use \"stackctl node demote\" and " + "\"stackctl node rm\"";
+                : "the swarm has a quorum, and "
+                        + now.leader()
+                                .map(Peer::node)
+                                .map(node -> node + " is the leader")
+                                .orElse("one of the managers is the leader")
+                        + ": there is nothing to recover. To remove lost managers, use \"stackctl node demote\" and "
+                        + "\"stackctl node rm\"";
     }
 
     private static StatusException refused(String sentence) {

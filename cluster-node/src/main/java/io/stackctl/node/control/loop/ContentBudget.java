@@ -46,7 +46,9 @@ public record ContentBudget(long bytes) {
                 smallest.map(manager -> "the daemon on " + manager.hostname()).orElse("the managers");
         return Optional.of(Refusal.of(
                 Refusal.Kind.INVALID,
-                "the swarm's secrets and configs would use " + wanted / MEBIBYTE + " MiB, but " + who + " room for only " + room / MEBIBYTE + " MiB: remove unused secrets or configs, or give " + whom + " " + MORE_MEMORY));
+                "the swarm's secrets and configs would use " + wanted / MEBIBYTE + " MiB, but " + who
+                        + " room for only " + room / MEBIBYTE + " MiB: remove unused secrets or configs, or give "
+                        + whom + " " + MORE_MEMORY));
     }
 
     /**
@@ -57,7 +59,8 @@ public record ContentBudget(long bytes) {
         long held = held(state);
         return machine.heapBytes() <= 0 || held <= room(machine.heapBytes())
                 ? Optional.empty()
-                : Optional.of("the swarm's secrets and configs use " + held / MEBIBYTE + " MiB, but " + machine.hostname() + " has room for only " + room(machine.heapBytes()) / MEBIBYTE
+                : Optional.of("the swarm's secrets and configs use " + held / MEBIBYTE + " MiB, but "
+                        + machine.hostname() + " has room for only " + room(machine.heapBytes()) / MEBIBYTE
                         + " MiB: give its daemon " + MORE_MEMORY + " before it becomes a manager");
     }
 

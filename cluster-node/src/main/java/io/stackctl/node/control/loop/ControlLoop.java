@@ -86,7 +86,8 @@ public final class ControlLoop implements AutoCloseable {
 
     public void start() {
         if (inSafeMode()) {
-            LOG.warn("safe mode: as the leader, this manager only serves reads, backups and rm, and does not reconcile");
+            LOG.warn(
+                    "safe mode: as the leader, this manager only serves reads, backups and rm, and does not reconcile");
         }
         thread.start();
     }

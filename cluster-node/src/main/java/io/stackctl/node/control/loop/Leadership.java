@@ -210,9 +210,7 @@ final class Leadership {
         turn.add("all managers support a newer log format", LogFormatSelector.changes(turn.draft()));
         turn.add("assign transit addresses", TransitAddresses.changes(turn.draft()));
         turn.add("liveness", liveness.changes(turn.draft(), clock.now()));
-        turn.add(
-                "node sync status changed",
-                lag.changes(turn.draft(), clock.now(), NodeLimits.CHANGED_PER_TURN));
+        turn.add("node sync status changed", lag.changes(turn.draft(), clock.now(), NodeLimits.CHANGED_PER_TURN));
         turn.add("root rotation completed", RootRotation.finish(turn.draft()));
     }
 
@@ -347,7 +345,10 @@ final class Leadership {
 
     private static void refuse(Message message, String why) {
         if (message instanceof Message.Ask<?> ask) {
-            LOG.warn("the Raft log rejected the request \"{}\": {}", ask.request().reason(), why);
+            LOG.warn(
+                    "the Raft log rejected the request \"{}\": {}",
+                    ask.request().reason(),
+                    why);
             RequestPlanner.refuse(ask, Refusal.of(Refusal.Kind.INVALID, why));
             return;
         }

@@ -34,6 +34,7 @@ public final class LogFormatSelector {
         int reads = node.description().formats();
         return reads >= written
                 ? Optional.empty()
-                : Optional.of("node " + node.id() + " supports Raft log formats up to " + reads + ", but this cluster uses format " + written + ": upgrade its daemon first");
+                : Optional.of("node " + node.id() + " supports Raft log formats up to " + reads
+                        + ", but this cluster uses format " + written + ": upgrade its daemon first");
     }
 }

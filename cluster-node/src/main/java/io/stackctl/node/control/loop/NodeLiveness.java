@@ -102,7 +102,9 @@ final class NodeLiveness {
 
     /** Returns the revision that a node has applied, or empty if it has no session. */
     Optional<Revision> applied(NodeId node) {
-        return Optional.ofNullable(seats.get(node)).filter(LivenessRecord::connected).map(LivenessRecord::applied);
+        return Optional.ofNullable(seats.get(node))
+                .filter(LivenessRecord::connected)
+                .map(LivenessRecord::applied);
     }
 
     Observed observed(Instant now) {

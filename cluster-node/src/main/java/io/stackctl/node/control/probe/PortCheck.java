@@ -27,7 +27,8 @@ import java.util.stream.Stream;
  */
 public final class PortCheck {
     private static final String REMEDY =
-            "nothing was changed: stop that program, publish a different port, or exclude the node with a " + "placement constraint";
+            "nothing was changed: stop that program, publish a different port, or exclude the node with a "
+                    + "placement constraint";
 
     private final Supplier<ClusterState> state;
     private final HostSurvey survey;

@@ -9,15 +9,15 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.trust.Authority;
+import io.stackctl.node.trust.DockerApiServerSubject;
 import io.stackctl.node.trust.ExternalAuthority;
 import io.stackctl.node.trust.Issuer;
 import io.stackctl.node.trust.JoinToken;
-import io.stackctl.node.trust.RootRotationStart;
 import io.stackctl.node.trust.NodeCertificate;
 import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.Operator;
+import io.stackctl.node.trust.RootRotationStart;
 import io.stackctl.node.trust.Subject;
-import io.stackctl.node.trust.DockerApiServerSubject;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.proto.IssuedCertificate;
@@ -155,7 +155,8 @@ public final class Certificates {
     private static StatusException nobodySigns() {
         return Status.FAILED_PRECONDITION
                 .withDescription(
-                        "the swarm has neither its root CA key nor an external CA; configure one with swarm update " + "--external-ca")
+                        "the swarm has neither its root CA key nor an external CA; configure one with swarm update "
+                                + "--external-ca")
                 .asException();
     }
 

@@ -34,7 +34,9 @@ public final class ClientCertificateRequests {
                 return refused(Refusal.Kind.CONFLICT, "this cluster has no certificates yet");
             }
             if (!outlives(client, trust.get())) {
-                return refused(Refusal.Kind.CONFLICT, "the swarm's root certificate is being rotated; request the certificate again");
+                return refused(
+                        Refusal.Kind.CONFLICT,
+                        "the swarm's root certificate is being rotated; request the certificate again");
             }
             var tooMany = tooMany(trust.get(), context);
             return tooMany.isPresent()
@@ -64,7 +66,8 @@ public final class ClientCertificateRequests {
                 ? Optional.empty()
                 : Optional.of(Refusal.of(
                         Refusal.Kind.CONFLICT,
-                        "the limit of " + ClientLimits.CERTIFICATES + " client certificates has been reached; revoke some with: stackctl swarm client rm"));
+                        "the limit of " + ClientLimits.CERTIFICATES
+                                + " client certificates has been reached; revoke some with: stackctl swarm client rm"));
     }
 
     static Trust with(Trust trust, Trust.Client client, Request.Context context) {

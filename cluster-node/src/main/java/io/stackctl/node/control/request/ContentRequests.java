@@ -82,7 +82,8 @@ public final class ContentRequests {
             if (templating.isPresent() && !templating.get().equals(ContentVersion.GOLANG)) {
                 return Optional.of(Refusal.of(
                         Refusal.Kind.INVALID,
-                        "unrecognized template type " + templating.get() + ": the only supported type is " + ContentVersion.GOLANG));
+                        "unrecognized template type " + templating.get() + ": the only supported type is "
+                                + ContentVersion.GOLANG));
             }
             int limit = kind == ObjectKind.SECRET ? Limits.SECRET_BYTES : Limits.CONFIG_BYTES;
             if (content.size() == 0 || content.size() >= limit) {

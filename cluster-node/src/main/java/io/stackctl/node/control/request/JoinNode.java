@@ -42,8 +42,8 @@ public record JoinNode(
                     Refusal.of(Refusal.Kind.ALREADY_EXISTS, "node " + node + " has already joined"));
         }
         if (state.nodes().size() >= NodeLimits.NODES) {
-            return new Planned.Refused<>(
-                    Refusal.of(Refusal.Kind.CONFLICT, "the cluster has reached its limit of " + NodeLimits.NODES + " nodes"));
+            return new Planned.Refused<>(Refusal.of(
+                    Refusal.Kind.CONFLICT, "the cluster has reached its limit of " + NodeLimits.NODES + " nodes"));
         }
         var description = new Node.Description(
                 hostname, new Platform("", ""), 0, 0, Immutable.emptyMap(), 1, Optional.empty(), heapBytes);

@@ -26,7 +26,8 @@ public record NamedServices(String name, Optional<Stack> stack, List<Service> se
         if (stack.isPresent() && named.isPresent() && !named.get().stack().equals(stack.map(Stack::id))) {
             return Optional.of(Refusal.of(
                     Refusal.Kind.INVALID,
-                    "\"" + name + "\" is the name of both a stack and a service: refer to the service by its ID, " + named.get().id()));
+                    "\"" + name + "\" is the name of both a stack and a service: refer to the service by its ID, "
+                            + named.get().id()));
         }
         return stack.isPresent() || Lookup.service(state, name).isPresent()
                 ? Optional.empty()

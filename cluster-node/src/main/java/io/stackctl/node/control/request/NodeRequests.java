@@ -84,7 +84,8 @@ public final class NodeRequests {
                 return refused(Refusal.Kind.CONFLICT, "attempting to demote the last manager of the swarm");
             }
             if (role.equals(Optional.of(Node.Role.MANAGER)) && before.role() != Node.Role.MANAGER) {
-                var unfit = LogFormatSelector.tooOld(state, before).or(() -> ContentBudget.tooSmall(state, before.description()));
+                var unfit = LogFormatSelector.tooOld(state, before)
+                        .or(() -> ContentBudget.tooSmall(state, before.description()));
                 if (unfit.isPresent()) {
                     return refused(Refusal.Kind.CONFLICT, unfit.get());
                 }

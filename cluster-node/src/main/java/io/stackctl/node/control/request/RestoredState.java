@@ -46,8 +46,8 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
         var found = NodesNamed.of(managers(backup), wanted.orElse(usual.value()));
         var before = found.only()
                 .orElseThrow(() -> new NotInBackup(found.ambiguity()
-                        .orElseGet(() ->
-                                "the backup has no manager " + found.name() + "; its managers are " + names(managers(backup)))));
+                        .orElseGet(() -> "the backup has no manager " + found.name() + "; its managers are "
+                                + names(managers(backup)))));
         var self = new Node(
                 before.id(),
                 before.incarnation() + 1,

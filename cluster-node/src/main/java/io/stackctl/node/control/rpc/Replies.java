@@ -67,7 +67,8 @@ public final class Replies {
 
     /** Returns the message that a user sees when the CLI's retries did not establish the outcome of a request. */
     public static String unknown(String why) {
-        return "the outcome of this request is unknown (" + why + "): check whether it was applied, and run it again if not";
+        return "the outcome of this request is unknown (" + why
+                + "): check whether it was applied, and run it again if not";
     }
 
     /** Waits for the outcome from the control loop. */

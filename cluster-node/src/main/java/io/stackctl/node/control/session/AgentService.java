@@ -16,8 +16,8 @@ import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
-import io.stackctl.node.control.probe.HostSurvey;
 import io.stackctl.node.control.probe.ConnectivityCheck;
+import io.stackctl.node.control.probe.HostSurvey;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.limits.NodeLimits;
@@ -274,7 +274,9 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 throws StatusException, DecodeException {
             if (said.getSerializedSize() > NodeLimits.DESCRIPTION_BYTES) {
                 throw Status.INVALID_ARGUMENT
-                        .withDescription("the node's description is " + said.getSerializedSize() + " bytes, but the limit is " + NodeLimits.DESCRIPTION_BYTES + " bytes: its Docker Engine may have too many labels, or labels that are too long")
+                        .withDescription("the node's description is " + said.getSerializedSize()
+                                + " bytes, but the limit is " + NodeLimits.DESCRIPTION_BYTES
+                                + " bytes: its Docker Engine may have too many labels, or labels that are too long")
                         .asException();
             }
             return NodeCodec.fromMessage(said);

@@ -11,8 +11,8 @@ import io.stackctl.view.AssignedFile;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
-import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.DesiredNodeStateCodec;
+import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.ContentPiece;
 import java.util.Optional;
@@ -82,7 +82,8 @@ final class AssignmentFeed {
         if (delta.isPresent() && delta.get().isEmpty() && loggedIn && unopenable.equals(withheld)) {
             return Optional.empty();
         }
-        var message = delta.map(DesiredNodeStateCodec::toMessage).orElseGet(() -> DesiredNodeStateCodec.toMessage(picture));
+        var message =
+                delta.map(DesiredNodeStateCodec::toMessage).orElseGet(() -> DesiredNodeStateCodec.toMessage(picture));
         if (!loggedIn) {
             AssignedLogins.add(message, logins, state);
         }

@@ -112,9 +112,11 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
                     .node();
             var node = state.nodes()
                     .get(id)
-                    .orElseThrow(() -> new TrustException("node " + id + " was removed from the swarm: run \"stackctl swarm leave --force\", then join again"));
+                    .orElseThrow(() -> new TrustException("node " + id
+                            + " was removed from the swarm: run \"stackctl swarm leave --force\", then join again"));
             if (node.role() == Node.Role.MANAGER && token != Node.Role.MANAGER) {
-                throw new TrustException("node " + id + " is a manager: use the token from \"stackctl swarm join-token manager\"");
+                throw new TrustException(
+                        "node " + id + " is a manager: use the token from \"stackctl swarm join-token manager\"");
             }
             return id;
         } catch (TrustException refused) {

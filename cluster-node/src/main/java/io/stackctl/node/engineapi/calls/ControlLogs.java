@@ -24,7 +24,8 @@ public final class ControlLogs implements Logs {
     }
 
     @Override
-    public Optional<String> read(Wish wish, Reader reader) throws ApiException, IOException, InterruptedException {
+    public Optional<String> read(LogRequestOptions wish, Reader reader)
+            throws ApiException, IOException, InterruptedException {
         var options = LogOptions.newBuilder()
                 .setFollow(wish.follow())
                 .setStdout(wish.stdout())

@@ -36,7 +36,10 @@ final class Connections extends ChannelInitializer<Channel> implements AutoClose
         open.add(channel);
         gate.ifPresent(found -> channel.pipeline().addLast(found.encryption(channel.alloc()), new EndOfInput()));
         channel.pipeline()
-                .addLast(codec(), new SingleMessageReader(), new ClientConnection(shared, (DuplexChannel) channel, gate));
+                .addLast(
+                        codec(),
+                        new SingleMessageReader(),
+                        new ClientConnection(shared, (DuplexChannel) channel, gate));
     }
 
     private static HttpServerCodec codec() {

@@ -251,7 +251,8 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
             var _ = client.channel().close();
         } else {
             client.refuse(
-                    503, "the Docker Engine at " + shared.engine().text() + " is not responding: " + cause.getMessage());
+                    503,
+                    "the Docker Engine at " + shared.engine().text() + " is not responding: " + cause.getMessage());
         }
     }
 }

@@ -18,7 +18,8 @@ public final class RemoteApiPort implements AutoCloseable {
         this.connections = connections;
     }
 
-    static RemoteApiPort open(InetSocketAddress address, ApiServerContext shared, DockerApiGate gate) throws IOException {
+    static RemoteApiPort open(InetSocketAddress address, ApiServerContext shared, DockerApiGate gate)
+            throws IOException {
         var connections = new Connections(shared, Optional.of(gate));
         var bound = new ServerBootstrap()
                 .group(shared.loops().group())

@@ -1,7 +1,7 @@
 package io.stackctl.node.engineapi.swarm;
 
-import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiErrorResponse;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.wire.engine.SpecException;
 
 /** An error response, with Docker's message where there is one. */

@@ -1,8 +1,8 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.inspect.Fields;
-import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiRequest;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.Node;
-import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiRequest;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
+import io.stackctl.wire.engine.EnumValues;
 import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
-import io.stackctl.wire.engine.EnumValues;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.inspect.DefaultValues;
-import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiRequest;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import java.util.List;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Trust;
 import io.stackctl.inspect.Fields;
-import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
+import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import io.stackctl.node.store.StoreLimits;
 import io.stackctl.template.Value;
@@ -61,14 +61,16 @@ final class SwarmCalls implements SwarmEndpoints.Group {
                     503,
                     "This node is already part of a swarm. Use \"docker swarm leave\" to leave this swarm and join another one.");
         }
-        throw new ApiException(501, "the swarm on this node is managed by stackctl: use \"stackctl swarm " + command + "\"");
+        throw new ApiException(
+                501, "the swarm on this node is managed by stackctl: use \"stackctl swarm " + command + "\"");
     }
 
     private ApiResponse leave(ApiRequest request) throws ApiException, InterruptedException {
         if (request.remote()) {
             throw new ApiException(
                     403,
-                    "a remote client cannot make a node leave the swarm: run this command on the node, or remove " + "the node with docker node rm");
+                    "a remote client cannot make a node leave the swarm: run this command on the node, or remove "
+                            + "the node with docker node rm");
         }
         changes.leave(request.path().flag("force"));
         return Bodies.nothing(200);
@@ -107,10 +109,12 @@ final class SwarmCalls implements SwarmEndpoints.Group {
     }
 
     /** Clients send all settings. Unchanged and zero values are ignored. */
-    private static SwarmChanges.Settings settings(RequestObject spec, ClusterState state) throws SpecException, ApiException {
+    private static SwarmChanges.Settings settings(RequestObject spec, ClusterState state)
+            throws SpecException, ApiException {
         long snapshots = spec.part("Raft").number("SnapshotInterval");
         if (snapshots != 0 && snapshots != StoreLimits.SNAPSHOT_AFTER_ENTRIES) {
-            throw ApiException.invalid("the snapshot interval cannot be changed: managers write a snapshot every " + StoreLimits.SNAPSHOT_AFTER_ENTRIES + " entries");
+            throw ApiException.invalid("the snapshot interval cannot be changed: managers write a snapshot every "
+                    + StoreLimits.SNAPSHOT_AFTER_ENTRIES + " entries");
         }
         var now = state.settings();
         var trust = state.trust();

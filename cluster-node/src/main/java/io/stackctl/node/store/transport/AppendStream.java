@@ -50,7 +50,8 @@ final class AppendStream {
     private long sent;
     private boolean ended;
 
-    private AppendStream(ClientCall<RaftRequest, RaftReply> call, ScheduledExecutorService deadlines, ReplicationThrottle pace) {
+    private AppendStream(
+            ClientCall<RaftRequest, RaftReply> call, ScheduledExecutorService deadlines, ReplicationThrottle pace) {
         this.call = call;
         this.pace = pace;
         this.looks = deadlines.scheduleWithFixedDelay(

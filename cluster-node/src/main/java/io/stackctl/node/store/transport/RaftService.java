@@ -31,7 +31,8 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
      *
      * @param leaders decides which leaders to accept
      */
-    public record Served(RaftServerService node, PeerChannels channels, SnapshotTransit transit, LeaderFilter leaders) {}
+    public record Served(
+            RaftServerService node, PeerChannels channels, SnapshotTransit transit, LeaderFilter leaders) {}
 
     /**
      * @param self this peer's name, without the port

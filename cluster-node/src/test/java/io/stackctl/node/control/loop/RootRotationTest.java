@@ -40,7 +40,8 @@ class RootRotationTest {
     }
 
     private ClusterState rotating() throws TrustException {
-        var begun = new RootRotationStart(trust, Optional.empty(), Instant.now()).begin(new RootRotationStart.RotationTarget("", "", List.of()));
+        var begun = new RootRotationStart(trust, Optional.empty(), Instant.now())
+                .begin(new RootRotationStart.RotationTarget("", "", List.of()));
         return ClusterState.EMPTY.with(
                 List.of(new Change.PutTrust(begun), new Change.PutNode(node(A)), new Change.PutNode(node(B))));
     }

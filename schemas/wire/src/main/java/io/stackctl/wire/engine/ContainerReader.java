@@ -92,11 +92,13 @@ final class ContainerReader {
 
     /** {@code kind} is the prefix of the field names: Secret or Config. */
     private static List<FileReference> files(
-            List<RequestObject> files, String kind, Function<String, Optional<ContentVersion>> version) throws SpecException {
+            List<RequestObject> files, String kind, Function<String, Optional<ContentVersion>> version)
+            throws SpecException {
         var read = new ArrayList<FileReference>();
         for (var file : files) {
             if (!file.has("File")) {
-                throw new SpecException("a " + kind.toLowerCase(Locale.ROOT) + " without a File is not supported: the cluster does not run Windows containers");
+                throw new SpecException("a " + kind.toLowerCase(Locale.ROOT)
+                        + " without a File is not supported: the cluster does not run Windows containers");
             }
             var target = file.part("File");
             read.add(new FileReference(

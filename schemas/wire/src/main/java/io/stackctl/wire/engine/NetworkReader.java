@@ -41,7 +41,8 @@ public final class NetworkReader {
             }
         }
         if (pools.size() > 1) {
-            throw new SpecException("a network can have only one subnet: remove " + pools.getLast().subnet());
+            throw new SpecException("a network can have only one subnet: remove "
+                    + pools.getLast().subnet());
         }
         return pools;
     }
@@ -57,8 +58,8 @@ public final class NetworkReader {
             if (isIpv6(pool)) {
                 var text = pool.text("Subnet");
                 subnets.add(Ipv6Subnet.parse(text)
-                        .orElseThrow(
-                                () -> new SpecException("invalid subnet " + text + ": use CIDR notation, such as fd00:1:2:3::/64")));
+                        .orElseThrow(() -> new SpecException(
+                                "invalid subnet " + text + ": use CIDR notation, such as fd00:1:2:3::/64")));
             }
         }
         if (!body.flag("EnableIPv6")) {
@@ -88,6 +89,7 @@ public final class NetworkReader {
 
     private static Subnet subnet(String text) throws SpecException {
         return Subnet.parse(text)
-                .orElseThrow(() -> new SpecException("invalid subnet " + text + ": use CIDR notation, such as 10.70.0.0/24"));
+                .orElseThrow(() ->
+                        new SpecException("invalid subnet " + text + ": use CIDR notation, such as 10.70.0.0/24"));
     }
 }

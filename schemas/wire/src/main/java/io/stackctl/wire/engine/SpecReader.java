@@ -210,7 +210,8 @@ public final class SpecReader {
         int target = port.count("TargetPort");
         int published = port.count("PublishedPort");
         if (target < 1 || target > 65_535 || published > 65_535) {
-            throw new SpecException("EndpointSpec: invalid port " + (published > 65_535 ? published : target) + ": must be between 1 and 65535");
+            throw new SpecException("EndpointSpec: invalid port " + (published > 65_535 ? published : target)
+                    + ": must be between 1 and 65535");
         }
         var protocol =
                 EnumValues.of(PortSpec.Protocol.class, port.text("Protocol"), Defaults.PROTOCOL, "port protocol");

@@ -70,7 +70,8 @@ class LogFormatSelectorTest {
     })
     void theLogIsWrittenInWhatEveryManagerReads(String name, int written, String managers, int worker, int expected) {
         var before = state(written, managers, worker);
-        assertThat(before.with(LogFormatSelector.changes(before)).settings().format()).isEqualTo(expected);
+        assertThat(before.with(LogFormatSelector.changes(before)).settings().format())
+                .isEqualTo(expected);
     }
 
     @Test
