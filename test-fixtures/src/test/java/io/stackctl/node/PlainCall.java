@@ -68,14 +68,14 @@ final class PlainCall {
             if (status.getCode() == Status.Code.UNAVAILABLE && status.getCause() != null) {
                 return EveryCallTest.Answer.NO_TLS;
             }
-            if (status.getCode() == Status.Code.UNAUTHENTICATED && sentence.contains("needs the certificate")) {
+            if (status.getCode() == Status.Code.UNAUTHENTICATED && sentence.contains("requires a node certificate")) {
                 return EveryCallTest.Answer.NO_CERTIFICATE;
             }
             if (status.getCode() == Status.Code.PERMISSION_DENIED && sentence.endsWith("was removed from swarm")) {
                 return EveryCallTest.Answer.WAS_REMOVED;
             }
             if (status.getCode() == Status.Code.PERMISSION_DENIED
-                    && sentence.endsWith("is not the certificate of a node")) {
+                    && sentence.endsWith("is not a node certificate")) {
                 return EveryCallTest.Answer.NOT_A_NODE;
             }
             if (status.getCode() == Status.Code.PERMISSION_DENIED && sentence.contains("stranger was revoked")) {

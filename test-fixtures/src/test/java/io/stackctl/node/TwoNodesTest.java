@@ -218,7 +218,7 @@ class TwoNodesTest {
         var foreign = request.certified(Authority.create(Instant.now())
                 .issue(request.encoded(), victim.subject(), Trust.CERTIFICATE_LIFE_LEAST, Instant.now()));
         assertThatThrownBy(() -> joinAgain(Node.Role.WORKER, foreign))
-                .hasMessage("the certificate that has ended is not of this swarm");
+                .hasMessage("the expired certificate was not issued by this swarm");
     }
 
     @Test
@@ -243,14 +243,13 @@ class TwoNodesTest {
                 ":7946");
         InstantSource ahead = () -> Instant.now().plus(Duration.ofHours(2));
         assertThatThrownBy(() -> new JoinClient(loops, ahead).join(wish, List.of(address)))
-                .hasMessageMatching("the clock of this machine says \\S+Z, the manager's says \\S+Z: certificates would"
-                        + " not hold for both; set the wrong one right");
+                .hasMessageMatching("this host's clock reads \\S+Z, but the manager's reads \\S+Z: certificates would be invalid on one of the hosts; synchronize their clocks");
         assertThat(store.state().nodes().size()).isEqualTo(1);
 
         InstantSource behind = () -> Instant.now().minus(Duration.ofMinutes(10));
         var joined = new JoinClient(loops, behind).join(wish, List.of(address));
         assertThat(joined.warning().orElseThrow())
-                .matches("the clock of this machine says \\S+Z, the manager's says \\S+Z");
+                .matches("this host's clock reads \\S+Z, but the manager's reads \\S+Z");
     }
 
     @Test

@@ -89,8 +89,7 @@ class EngineNetworksTest {
 
         assertThat(HiddenNetworks.of(http).subnets()).hasToString("[10.9.0.0/24]");
         assertThatThrownBy(() -> networks.ensure(network(RANGE)))
-                .hasMessageContaining("the subnet 10.9.0.0/24 of network tools is in use on this machine (the engine's"
-                        + " network shop_default)");
+                .hasMessageContaining("subnet 10.9.0.0/24 of network tools is in use on this host (Docker network shop_default)");
     }
 
     @Test
@@ -104,7 +103,7 @@ class EngineNetworksTest {
         assertThatThrownBy(() -> networks.remove("n1")).hasMessageContaining("has active endpoints");
         assertThat(networks.stuckSubnets()).containsExactly(first.subnet());
         assertThatThrownBy(() -> networks.ensure(next))
-                .hasMessageContaining("the subnet 10.9.0.0/24 of network tools is that of an earlier network")
+                .hasMessageContaining("subnet 10.9.0.0/24 of network tools is still held by an old network")
                 .hasMessageContaining("restart the engine");
 
         engine.miscount(false);
@@ -218,7 +217,7 @@ class EngineNetworksTest {
         assertThat(engine.network("tools").path("Id").asString())
                 .as("made once")
                 .isEqualTo("id0");
-        assertThat(networks.ipv6Obstacle()).get().asString().contains("its engine refuses IPv6 networks: no IPv6 here");
+        assertThat(networks.ipv6Obstacle()).get().asString().contains("the Docker Engine rejects IPv6 networks: no IPv6 here");
         assertThat(ipv6OfATask()).isEmpty();
     }
 
@@ -227,7 +226,7 @@ class EngineNetworksTest {
         networks.ensure(network(RANGE));
         engine.run(VISITOR);
         networks.ensure(withIpv6(RANGE));
-        assertThat(networks.ipv6Obstacle()).get().asString().contains("containers are still on network tools");
+        assertThat(networks.ipv6Obstacle()).get().asString().contains("containers still use network tools");
         assertThat(ipv6OfATask()).isEmpty();
         engine.removeContainers();
         networks.ensure(withIpv6(RANGE));

@@ -24,8 +24,7 @@ class ExistingVolumesTest {
     void aVolumeThatWasMadeOtherwiseIsNamedWithoutTheValuesOfItsOptions() throws Exception {
         assertThat(warnings(volume(Map.of("type", "nfs", "o", "addr=10.0.0.2,password=hush"), true)))
                 .containsExactly(
-                        "volume demo_data exists with other options than the service's (o), and Docker keeps it"
-                                + " as it is");
+                        "volume demo_data already exists with different options than the service specifies (o); Docker uses the existing volume unchanged");
         assertThat(warnings(volume(Map.of("type", "nfs", "o", "addr=10.0.0.1"), true)))
                 .isEmpty();
     }

@@ -32,8 +32,8 @@ class FileOwnersTest {
 
         assertThatThrownBy(() -> owners.of(List.of(file("1000", "0"))))
                 .hasMessage(
-                        "the user 1000 of password is none on this node: its engine runs containers in a user namespace"
-                                + " (--userns-remap) with 1000 of them");
+                        "user 1000 of password is out of range on this node: its engine runs containers in a user namespace"
+                                + " (--userns-remap) with only 1000 IDs");
         var named = List.of(file("www-data", "0"));
         assertThat(owners.of(named).getFirst().reference().uid())
                 .as("refused with its own words where the file is made")

@@ -70,11 +70,10 @@ class ClusterInitTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "10.20.0.0/16 | 8 | networks of --default-addr-pool-mask-length 8 do not fit into the address pool"
-                        + " 10.20.0.0/16: choose 16 to 29, or a larger pool",
-                "10.20.0.0/26 | 0 | networks of --default-addr-pool-mask-length 24 do not fit",
-                "10.20.0.0/16 | 30 | a network needs room for its containers, so at most 29",
-                "10.20.0.0/16 | -1 | a network needs room for its containers, so at most 29",
+                "10.20.0.0/16 | 8 | --default-addr-pool-mask-length 8 gives networks larger than address pool 10.20.0.0/16: use a length from 16 to 29, or a larger pool",
+                "10.20.0.0/26 | 0 | --default-addr-pool-mask-length 24 gives networks larger than address pool",
+                "10.20.0.0/16 | 30 | leaves no room for containers: the maximum is 29",
+                "10.20.0.0/16 | -1 | leaves no room for containers: the maximum is 29",
             })
     void aLengthThatFitsNoPoolIsRefused(String pool, int asked, String reason) {
         assertThatThrownBy(() -> prefix(pool, asked)).hasMessageContaining(reason);
@@ -84,7 +83,7 @@ class ClusterInitTest {
     void encryptedNetworksAndOthersNeverShareAPort() throws Exception {
         assertThatThrownBy(() -> read(InitClusterRequest.newBuilder().setWireguardPort(4789)))
                 .hasMessageContaining(
-                        "UDP port 4789 cannot have the packets of encrypted networks and those of others");
+                        "UDP port 4789 cannot carry both encrypted and unencrypted overlay traffic");
         assertThat(read(InitClusterRequest.newBuilder().setDataPathPort(4788)).dataPathPort())
                 .isEqualTo(4788);
     }

@@ -44,7 +44,7 @@ class DockerApiAddressTest {
         "--docker-listen=70000, --docker-listen takes PORT or ADDRESS:PORT",
         "--docker-listen=1.2.3:80, --docker-listen takes PORT or ADDRESS:PORT",
         "--docker-name=m1, --docker-name needs --docker-listen",
-        "--docker-listen=2376 --docker-name=a/b, --docker-name takes names and addresses"
+        "--docker-listen=2376 --docker-name=a/b, --docker-name takes hostnames or IP addresses"
     })
     void whatIsNoneIsRefused(String line, String reason) {
         assertThat(parse(line.split(" ", -1)))

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LeaveWarningTest {
     private static final String LAST = "Removing the last manager erases all current state of the swarm";
-    private static final String DEMOTE = "Demote it first, and the swarm loses nothing: stackctl node demote m0";
+    private static final String DEMOTE = "To leave safely, demote it first: stackctl node demote m0";
 
     /** A worker is always there beside the managers. */
     @ParameterizedTest

@@ -51,6 +51,6 @@ class NodeMoveTest {
                 MoveNodeRequest.newBuilder().setAdvertiseAddress("0.0.0.0").build();
         assertThatThrownBy(() -> NodeMove.of(nowhere, here)).hasMessageContaining("must be a non-zero IP address");
         var nobody = MoveNodeRequest.newBuilder().setManager(":2377").build();
-        assertThatThrownBy(() -> NodeMove.of(nobody, here)).hasMessageContaining("HOST:PORT is expected");
+        assertThatThrownBy(() -> NodeMove.of(nobody, here)).hasMessageContaining("expected HOST:PORT");
     }
 }

@@ -50,6 +50,6 @@ class DroppingChainsTest {
     @ValueSource(strings = {"ip filter", "inet firewalld", "ip stackctl-n1", "ip6 own"})
     void aTableThatLetsUsPassHidesNoOther(String name) {
         assertThat(DroppingChains.in(table(name, "drop", "") + table("inet own", "drop", ""), 26_353, Optional.empty()))
-                .containsExactly("chain input of table inet own may drop what comes to the resolver (port 26353)");
+                .containsExactly("chain input of table inet own may drop traffic to the resolver (port 26353)");
     }
 }

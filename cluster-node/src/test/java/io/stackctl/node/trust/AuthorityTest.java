@@ -140,14 +140,14 @@ class AuthorityTest {
         var leaf = issued(Trust.CERTIFICATE_LIFE);
         var key = Pem.key(Pem.key(authority.keyBytes().toArray()));
         assertThatThrownBy(() -> Authority.of(authority.root(), Pem.key(other), now))
-                .hasMessage("the certificate and the key do not belong together");
+                .hasMessage("the certificate does not match the key");
         assertThatThrownBy(() -> Authority.of(authority.root() + authority.root(), key, now))
-                .hasMessageContaining("one certificate");
+                .hasMessageContaining("exactly one root certificate");
         assertThatThrownBy(() -> Authority.of(leaf.chainAsPem(), Pem.key(leaf.key()), now))
                 .hasMessageContaining("CA:TRUE");
         assertThatThrownBy(() -> Authority.of(authority.root(), key, now.plus(Duration.ofDays(7000))))
-                .hasMessageContaining("another year");
-        assertThatThrownBy(() -> Authority.of("nonsense", key, now)).hasMessageContaining("no certificate");
+                .hasMessageContaining("at least one more year");
+        assertThatThrownBy(() -> Authority.of("nonsense", key, now)).hasMessageContaining("no PEM-encoded certificate");
     }
 
     @Test

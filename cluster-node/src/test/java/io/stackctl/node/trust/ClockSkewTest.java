@@ -34,6 +34,6 @@ class ClockSkewTest {
         var skew = ClockSkew.between(NOW, NOW.plus(Duration.ofMinutes(10)), NOW);
         assertThat(skew.warning())
                 .contains(
-                        "the clock of this machine says 2026-01-01T00:00:00Z, the manager's says 2026-01-01T00:10:00Z");
+                        "this host's clock reads 2026-01-01T00:00:00Z, but the manager's reads 2026-01-01T00:10:00Z");
     }
 }

@@ -114,7 +114,7 @@ class ExternalAuthorityTest {
         assertThat(issue(authority("https://" + HOST + ":1/sign", url), request))
                 .contains("BEGIN CERTIFICATE");
         server.stop(0);
-        assertThatThrownBy(() -> issue(authority(url), request)).hasMessageStartingWith("no external CA signs: " + url);
+        assertThatThrownBy(() -> issue(authority(url), request)).hasMessageStartingWith("no external CA signed the request: " + url);
     }
 
     @Test
@@ -122,16 +122,16 @@ class ExternalAuthorityTest {
         var request = SigningRequest.create();
         var stranger = Authority.create(now);
         var wrong = Map.<String, Answering>of(
-                "something else",
+                "does not match the request",
                 asked ->
                         root.issue(asked, new NodeId("other"), Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now),
-                "does not lead to the swarm's root",
+                "does not chain to the swarm's root",
                 asked -> stranger.issue(asked, NODE, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now),
                 "not today",
                 _ -> {
                     throw new TrustException("not today");
                 },
-                "no certificate",
+                "no PEM-encoded certificate",
                 _ -> "nonsense");
         for (var each : wrong.entrySet()) {
             answers = each.getValue();
@@ -145,10 +145,10 @@ class ExternalAuthorityTest {
         ExternalAuthority.check(url, "", other);
         ExternalAuthority.check(url, "# comment\n" + root.root(), root.root());
         assertThatThrownBy(() -> ExternalAuthority.check(url, other, root.root()))
-                .hasMessageStartingWith("the cacert= of external CA " + url + " is another root")
+                .hasMessageStartingWith("the cacert= of external CA " + url + " differs from the root certificate")
                 .hasMessageContaining("swarm ca --rotate --ca-cert");
         assertThatThrownBy(() -> ExternalAuthority.check(url, "nonsense", root.root()))
-                .hasMessageContaining("no certificate");
+                .hasMessageContaining("no PEM-encoded certificate");
     }
 
     @Test
@@ -156,7 +156,7 @@ class ExternalAuthorityTest {
         var other = Authority.create(now);
         var trust = Authority.trustOutside(other.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
         var by = ExternalAuthority.of(trust, Optional.empty()).orElseThrow();
-        assertThatThrownBy(() -> issue(by, SigningRequest.create())).hasMessageStartingWith("no external CA signs");
+        assertThatThrownBy(() -> issue(by, SigningRequest.create())).hasMessageStartingWith("no external CA signed the request");
         assertThat(asked.get().isEmpty()).isTrue();
     }
 

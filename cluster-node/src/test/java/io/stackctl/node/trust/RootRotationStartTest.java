@@ -66,14 +66,14 @@ class RootRotationStartTest {
                 List.of(Pem.certificates(old.crossSign(old.certificate(), now)).getFirst()));
         assertThatThrownBy(() -> begin(trust, twin, key(old)))
                 .hasMessage("Cannot update to a cert with an identical key");
-        assertThatThrownBy(() -> begin(trust, other.root(), key(old))).hasMessageContaining("do not belong together");
-        assertThatThrownBy(() -> begin(trust, other.root(), "")).hasMessageContaining("needs an external CA");
+        assertThatThrownBy(() -> begin(trust, other.root(), key(old))).hasMessageContaining("does not match the key");
+        assertThatThrownBy(() -> begin(trust, other.root(), "")).hasMessageContaining("requires an external CA");
         assertThatThrownBy(() -> begin(trust, other.root(), "", "http://ca.example.com"))
-                .hasMessageContaining("over https");
+                .hasMessageContaining("must be an https URL");
         assertThatThrownBy(() -> begin(outside, old.root(), "", url))
                 .hasMessage("rotating from one external CA to a different external CA is not supported");
         assertThatThrownBy(() -> Authority.trustOutside(other.root(), List.of(), Duration.ofDays(90), now))
-                .hasMessageContaining("needs an external CA");
+                .hasMessageContaining("requires an external CA");
     }
 
     @Test

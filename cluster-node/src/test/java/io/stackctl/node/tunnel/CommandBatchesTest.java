@@ -111,7 +111,7 @@ class CommandBatchesTest {
 
         awaitDone(program, "add 0");
 
-        assertThatThrownBy(() -> program.run(List.of("hang"))).hasMessage("not done within 1 s");
+        assertThatThrownBy(() -> program.run(List.of("hang"))).hasMessage("timed out after 1 s");
 
         awaitDone(program, "add 1");
         assertThat(log()).as("another process took its place").containsSubsequence(START, "0", START, "1");

@@ -128,7 +128,7 @@ class LeaseTest {
         manager.tell(both().build());
 
         bench.await("plain", Phase.RUNNING);
-        bench.awaitMessage("leased", "waits for a manager to confirm the lease");
+        bench.awaitMessage("leased", "waiting for a manager to confirm this node's lease");
         assertThat(bench.engine.starts("leased")).isZero();
 
         manager.confirms = true;

@@ -109,7 +109,7 @@ class PullPolicyTest {
         assertThat(bench.await("t1", Phase.RUNNING).warnings())
                 .singleElement()
                 .asString()
-                .contains("older image than the one that is named app:1", "service update --force");
+                .contains("older image than the one now tagged app:1", "service update --force");
     }
 
     @Test
@@ -124,7 +124,7 @@ class PullPolicyTest {
     void neverRejectsATaskWhoseImageIsNotOnTheNode() {
         follow("t1", "app:2", PullPolicy.NEVER);
         assertThat(bench.await("t1", Phase.REJECTED).error())
-                .contains("image app:2 is not on this node, and is never pulled");
+                .contains("image app:2 is not on this node, and the pull policy is never");
         assertThat(bench.engine.of("t1")).isEmpty();
     }
 

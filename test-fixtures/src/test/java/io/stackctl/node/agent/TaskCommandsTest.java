@@ -76,7 +76,7 @@ class TaskCommandsTest {
     @Test
     void aTaskThatIsNotHereIsTold() {
         start("other");
-        assertThat(heard(2).getLast().getRefused()).isEqualTo("task other is not on this node any more");
+        assertThat(heard(2).getLast().getRefused()).isEqualTo("task other is no longer on this node");
     }
 
     private void start(String task) {

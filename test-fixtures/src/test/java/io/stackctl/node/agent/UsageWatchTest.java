@@ -22,7 +22,7 @@ class UsageWatchTest {
             var watch = new UsageWatch(bench.worker, absent);
             assertThatThrownBy(watch::next)
                     .isInstanceOf(RuntimeFailure.class)
-                    .hasMessageContaining("no container engine answers");
+                    .hasMessageContaining("cannot reach the Docker Engine");
         }
     }
 }

@@ -187,7 +187,7 @@ class WorkerOnEngineTest {
                 "t2 says that no engine answers",
                 LIMIT,
                 () -> status("web", "t2")
-                        .filter(status -> status.message().contains("no container engine answers at " + engine.host()))
+                        .filter(status -> status.message().contains("cannot reach the Docker Engine at " + engine.host()))
                         .isPresent());
         engine.boot();
 
@@ -313,7 +313,7 @@ class WorkerOnEngineTest {
             assertThatThrownBy(absent::describe)
                     .isInstanceOf(RuntimeFailure.class)
                     .hasMessage(
-                            "no container engine answers at unix:///nowhere/docker.sock: No such file or directory");
+                            "cannot reach the Docker Engine at unix:///nowhere/docker.sock: No such file or directory");
         }
     }
 

@@ -253,8 +253,8 @@ class ConnectionTableTest {
         var said = String.join("\n", Commands.output(words.toArray(String[]::new)));
 
         assertThat(said)
-                .containsOnlyOnce("connections stay with tasks that have left")
-                .contains("errno 1;", "CAP_NET_ADMIN", "goes on with []", "is refused: true");
+                .containsOnlyOnce("connections stay pinned to removed tasks")
+                .contains("(errno 1);", "CAP_NET_ADMIN", "goes on with []", "is refused: true");
         assertThat(remembered()).containsExactly(1);
     }
 
@@ -269,7 +269,7 @@ class ConnectionTableTest {
         try (var kernel = kernel()) {
             assertThatIOException()
                     .isThrownBy(() -> kernel.remove(KernelConnections.IPV4, List.of(NetlinkMessages.nested(2))))
-                    .withMessageContaining("refused to remove a connection with errno 22");
+                    .withMessageContaining("refused to remove a connection (errno 22)");
         }
     }
 }

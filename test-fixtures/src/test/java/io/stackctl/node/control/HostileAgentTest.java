@@ -77,7 +77,7 @@ final class HostileAgentTest {
                 AgentsGrpc.newStub(channel)
                         .session(new End(end))
                         .onNext(AgentMessage.newBuilder().setHello(hello).build());
-                assertThat(end.get(20, TimeUnit.SECONDS)).hasMessageContaining("32768 are taken");
+                assertThat(end.get(20, TimeUnit.SECONDS)).hasMessageContaining("the limit is 32768 bytes");
             } finally {
                 channel.shutdownNow();
             }

@@ -140,7 +140,7 @@ final class StackControlTest {
         world.until("one service", state -> state.services().size() == 1);
         assertThat(StackPhase.whyBack(stack()).orElseThrow())
                 .startsWith("revision 2 failed: service worker: update rolled back due to failure")
-                .endsWith("; back on revision 1");
+                .endsWith("; rolled back to revision 1");
     }
 
     @Test

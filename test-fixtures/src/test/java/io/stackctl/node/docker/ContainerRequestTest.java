@@ -213,8 +213,7 @@ class ContainerRequestTest {
                 .containsExactly("/home", "/run/secrets/t1/1");
         assertThat(ContainerRequest.unheard(order, ApiVersion.OURS, true))
                 .containsExactly(
-                        "the container may not read /a:b: the engine gives no SELinux label to a file whose path"
-                                + " has a colon");
+                        "the container may be unable to read /a:b: the engine cannot set an SELinux label on a file whose path contains a colon");
     }
 
     @Test

@@ -44,7 +44,7 @@ class SecretFilesTest {
 
         assertThatThrownBy(() -> SecretFiles.at(folder, disk))
                 .isInstanceOf(IOException.class)
-                .hasMessage(folder + " is not a tmpfs of its own: secrets would reach a disk there");
+                .hasMessage(folder + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
     }
 
     @Test

@@ -34,7 +34,7 @@ class JoinConnectivityCheckTest {
                 way(SELF, "e").setTunnel(false).setDatagrams(false));
 
         assertThat(warning(true, reply).orElseThrow())
-                .contains("between this machine and host-a, host-b, host-c. UDP port 7789 ", "--data-path-addr");
+                .contains("between this node and host-a, host-b, host-c. Open UDP port 7789 ", "--data-path-addr");
     }
 
     @Test

@@ -86,7 +86,7 @@ class BackupFileTest {
         var file = written(ClusterState.EMPTY);
         assertThatThrownBy(() -> BackupFile.read(file, new Passphrase("another passphrase")))
                 .isInstanceOf(StoreException.class)
-                .hasMessageContaining("the passphrase does not open this backup of cluster cluster-1")
+                .hasMessageContaining("cannot decrypt the backup of cluster cluster-1")
                 .message()
                 .doesNotContain("another passphrase");
     }
@@ -100,7 +100,7 @@ class BackupFileTest {
             assertThatThrownBy(() -> BackupFile.read(file, PASSPHRASE)).isInstanceOf(StoreException.class);
         }
         Files.write(file, Arrays.copyOf(whole, whole.length - 1));
-        assertThatThrownBy(() -> BackupFile.read(file, PASSPHRASE)).hasMessageContaining("it ends too early");
+        assertThatThrownBy(() -> BackupFile.read(file, PASSPHRASE)).hasMessageContaining("the backup is truncated");
     }
 
     @Test
@@ -138,7 +138,7 @@ class BackupFileTest {
         for (var content : new String[] {"", "\n\n", "services:\n  web:\n\n", "x".repeat(10_000)}) {
             var file = Files.writeString(folder.resolve("other"), content);
             assertThatThrownBy(() -> BackupFile.read(file, PASSPHRASE))
-                    .hasMessageContaining("it is no backup of a stackctl cluster");
+                    .hasMessageContaining("the file is not a stackctl cluster backup");
         }
     }
 
@@ -146,7 +146,7 @@ class BackupFileTest {
     void moreWorkForTheKeyThanIsSensibleIsNotDone() throws Exception {
         var file = written(ClusterState.EMPTY);
         replace(file, "pbkdf2-sha256 " + ROUNDS + " ", "pbkdf2-sha256 999999999 ");
-        assertThatThrownBy(() -> BackupFile.read(file, PASSPHRASE)).hasMessageContaining("does not know");
+        assertThatThrownBy(() -> BackupFile.read(file, PASSPHRASE)).hasMessageContaining("key derivation that this version does not support");
     }
 
     @Test

@@ -214,7 +214,7 @@ class KeyRotationTest {
         try (var store = store(raft, keys, recorder)) {
             assertThatThrownBy(() -> store.start(recorder))
                     .isInstanceOf(StoreException.class)
-                    .hasMessageContaining("entry 1000 of the log");
+                    .hasMessageContaining("Raft log entry 1000");
         }
     }
 

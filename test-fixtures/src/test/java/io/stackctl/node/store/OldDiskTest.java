@@ -63,7 +63,7 @@ class OldDiskTest {
                         .isInstanceOf(ProposalOutcome.Applied.class);
             }
             group.network.heal();
-            assertThat(old.recorder().awaitFatal()).hasMessageContaining("old copy");
+            assertThat(old.recorder().awaitFatal()).hasMessageContaining("outdated copy");
             group.stopSilently(old);
             group.network.heal();
             group.back(old.peer(), old.disk());

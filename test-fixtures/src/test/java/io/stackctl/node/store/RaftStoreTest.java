@@ -200,7 +200,7 @@ class RaftStoreTest {
             assertThat(store.propose(large, term))
                     .isInstanceOfSatisfying(
                             ProposalOutcome.Refused.class,
-                            refused -> assertThat(refused.why()).contains("are allowed"));
+                            refused -> assertThat(refused.why()).contains("the limit is"));
             assertThat(store.propose(Writes.next(store.state()), term))
                     .isEqualTo(new ProposalOutcome.Applied(new Revision(1)));
         }
@@ -256,7 +256,7 @@ class RaftStoreTest {
         write(1, SnapshotRule.NORMAL);
         var key = folder.resolve("raft/key");
         Files.writeString(key, "00".repeat(DataCipher.KEY_BYTES));
-        assertRefused(self, "sealed with another key");
+        assertRefused(self, "encrypted with a key that is not in the key file");
     }
 
     @Test

@@ -55,7 +55,7 @@ class RestoredLogTest {
         RestoredLog.write(folder.resolve("raft"), SELF, state());
         var recorder = new Recorder();
         try (var store = store(recorder, new Peer(SELF.node(), 1))) {
-            assertThatThrownBy(() -> store.start(recorder)).hasMessageContaining("must not vote twice");
+            assertThatThrownBy(() -> store.start(recorder)).hasMessageContaining("could let a manager vote twice");
         }
     }
 }

@@ -53,7 +53,7 @@ class TransactionDryRunTest {
                 .isInstanceOfSatisfying(
                         TransactionDryRun.Failed.class,
                         failed -> assertThat(failed.outcome().toString())
-                                .contains("Status.warnings", "upgrade the daemons of all managers first"));
+                                .contains("Status.warnings", "upgrade the daemon on all managers first"));
         assertThat(rehearse(1, List.of())).isInstanceOf(TransactionDryRun.Passed.class);
         assertThat(rehearse(2, List.of("no memory controller"))).isInstanceOf(TransactionDryRun.Passed.class);
     }

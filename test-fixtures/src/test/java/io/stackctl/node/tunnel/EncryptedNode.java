@@ -105,7 +105,7 @@ final class EncryptedNode {
         } catch (SocketException unexpected) {
             throw unexpected;
         } catch (IOException said) {
-            if (!String.valueOf(said.getMessage()).startsWith("UDP port 4788 cannot be had")) {
+            if (!String.valueOf(said.getMessage()).startsWith("cannot bind UDP port 4788")) {
                 throw new IllegalStateException("the port was taken", said);
             }
         }

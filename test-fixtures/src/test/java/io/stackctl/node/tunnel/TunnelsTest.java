@@ -30,13 +30,13 @@ class TunnelsTest {
 
         assertThat(said)
                 .as("an address that was kept is not taken before a manager confirms it")
-                .contains("kept: no interface has 172.31.0.1, by which other nodes knew this one")
-                .containsPattern("told: (this node has no WireGuard|another daemon of this machine)");
+                .contains("kept: no interface has 172.31.0.1, this node's last known address")
+                .containsPattern("told: (WireGuard is not available on this node|another daemon on this host)");
         assertThat(said).contains("10.50.0.2 dev vx-").contains("inet 198.19.0.1/16");
         assertThat(said)
                 .as("no interface is missed that went with another")
                 .contains("left: []")
-                .doesNotContain("stays");
+                .doesNotContain("cannot remove the interface");
     }
 
     @Test

@@ -79,7 +79,7 @@ class ConnectivityProberTest {
                 .setUdpPort(door.getUdpPort())
                 .setTcpPort(door.getTcpPort()));
 
-        assertThat(way.getDaemonProblem()).isEqualTo("127.0.0.1:1 refuses the connection");
+        assertThat(way.getDaemonProblem()).isEqualTo("127.0.0.1:1 refused the connection");
         assertThat(way.getTunnel()).isTrue();
         assertThat(way.getDatagrams()).isFalse();
         assertThat(other.answer(request(HERE)
@@ -133,6 +133,6 @@ class ConnectivityProberTest {
         var absent = 192 << 24 | 2 << 8 | 250;
         var report = other.answer(
                 request(absent).setListen(ProbeListen.getDefaultInstance()).build());
-        assertThat(report.getProblem()).startsWith("it has no address between nodes: ");
+        assertThat(report.getProblem()).startsWith("it cannot listen on its overlay address: ");
     }
 }

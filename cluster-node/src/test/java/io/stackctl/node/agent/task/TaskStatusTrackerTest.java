@@ -17,10 +17,10 @@ class TaskStatusTrackerTest {
     @Test
     void aTaskThatLivesOnAfterFailuresOfItsEngineServesAgainWhateverElseIsWrongWithIt() {
         account.is(Status.of(Phase.RUNNING, Instant.EPOCH, "started"));
-        account.complains(Optional.of("nothing in its container listens on port 80"));
+        account.complains(Optional.of("nothing in the container is listening on port 80"));
         var complaining = account.status();
 
-        account.hindered("no container engine answers");
+        account.hindered("cannot reach the Docker Engine");
         account.is(account.status().halt());
         account.recovered();
         assertThat(account.status()).isEqualTo(complaining);

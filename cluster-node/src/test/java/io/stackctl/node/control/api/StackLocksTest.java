@@ -132,7 +132,7 @@ final class StackLocksTest {
     void aTokenCannotBeTakenForOtherStacks() throws StatusException {
         var ann = claim("ann", "demo");
         assertThatThrownBy(() -> locks.claim(ann.token(), stacks("shop"), "ann", "deploy"))
-                .hasMessageContaining("other stacks");
+                .hasMessageContaining("different stacks");
     }
 
     @Test

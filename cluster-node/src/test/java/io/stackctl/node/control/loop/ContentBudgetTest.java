@@ -42,9 +42,9 @@ class ContentBudgetTest {
         assertThat(BUDGET.refusal(state, List.of(config("b", 1 << 20)))).isEmpty();
         assertThat(BUDGET.refusal(state, List.of(config("b", 2 << 20))).map(Refusal::sentence))
                 .hasValueSatisfying(sentence -> assertThat(sentence)
-                        .contains("would take 4 MiB")
-                        .contains("have room for 3 MiB")
-                        .contains("remove some that nothing uses"));
+                        .contains("would use 4 MiB")
+                        .contains("have room for only 3 MiB")
+                        .contains("remove unused secrets or configs"));
     }
 
     private static Node node(String hostname, Node.Role role, long heapBytes) {
@@ -86,7 +86,7 @@ class ContentBudgetTest {
                 .isInstanceOfSatisfying(
                         Request.Planned.Refused.class,
                         refused -> assertThat(refused.refusal().sentence())
-                                .contains("small has room for 1 MiB")
+                                .contains("small has room for only 1 MiB")
                                 .contains("give its daemon more memory"));
         assertThat(join(state, Node.Role.MANAGER)).isInstanceOf(Request.Planned.Refused.class);
         assertThat(join(state, Node.Role.WORKER)).isInstanceOf(Request.Planned.Accepted.class);

@@ -100,7 +100,7 @@ class ConnectivityCheckTest {
         assertThat(reply.getWays(0).getTunnel()).isFalse();
         assertThat(reply.getNodesList())
                 .extracting(ProbedNodeMessage::getProblem)
-                .containsExactly("", "its daemon does not answer the managers' question");
+                .containsExactly("", "its daemon did not respond to the connectivity check");
     }
 
     @Test

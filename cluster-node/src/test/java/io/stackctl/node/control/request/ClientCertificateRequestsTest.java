@@ -62,7 +62,7 @@ class ClientCertificateRequestsTest {
         assertThat(request.plan(STATE, new Request.Context(NOW, new RandomIds())))
                 .isInstanceOf(Request.Planned.Refused.class)
                 .asString()
-                .contains("ask for the certificate again");
+                .contains("request the certificate again");
     }
 
     @ParameterizedTest

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class ClusterRequestsTest {
     private static final String SAME =
-            "UDP port 5000 cannot have the packets of encrypted networks and those of others:"
-                    + " give --data-path-port and --wireguard-port different ones";
+            "UDP port 5000 cannot carry both encrypted and unencrypted overlay traffic:"
+                    + " specify different ports for --data-path-port and --wireguard-port";
 
     private static ClusterState with(ClusterSettings settings) {
         return ClusterState.EMPTY.with(new Change.PutSettings(settings));

@@ -190,7 +190,7 @@ class NodeRequestsTest {
         node("abc1", "w1", Node.Role.WORKER, Node.State.READY);
         node("abd2", "w1", Node.Role.WORKER, Node.State.DOWN);
         var choice =
-                " is ambiguous (2 matches found): abc1 (w1, worker, ready), abd2 (w1, worker, down); name it by its id";
+                " is ambiguous (2 matches found): abc1 (w1, worker, ready), abd2 (w1, worker, down); specify the node by its ID";
 
         assertThat(refusal(plan(new NodeRequests.Remove(new RequestId("r"), "w1", true))))
                 .isEqualTo("node w1" + choice);

@@ -196,7 +196,7 @@ final class ApiServerTest {
     void aSocketThatSomebodyListensAtStaysTheirs() throws IOException {
         try (var engine = engine(_ -> {});
                 var _ = serve(engine, ours(_ -> new ApiResponse.Whole(200, Map.of(), "")))) {
-            assertThatThrownBy(() -> serve(engine, NONE)).hasMessage("another program listens on " + socket());
+            assertThatThrownBy(() -> serve(engine, NONE)).hasMessage("another program is listening on " + socket());
             assertThatThrownBy(() -> ApiServer.start(folder.resolve("engine.sock"), LOOPS, engine.address(), NONE))
                     .isInstanceOf(IOException.class);
             try (var client = Wire.to(socket())) {
@@ -212,7 +212,7 @@ final class ApiServerTest {
         var link = Files.createSymbolicLink(folder.resolve("link"), folder);
         var engine = new EngineAddress("unix://" + link.resolve("docker.sock"));
         assertThatThrownBy(() -> ApiServer.start(socket(), LOOPS, engine, NONE))
-                .hasMessage(socket() + " is the Docker Engine's own socket: give another --run-dir");
+                .hasMessage(socket() + " is the Docker Engine's own socket: choose a different --run-dir");
         assertThat(socket()).exists();
     }
 
@@ -231,7 +231,7 @@ final class ApiServerTest {
             client.say("GET /images/json HTTP/1.1\nHost: docker\n\n");
             assertThat(client.rest())
                     .startsWith("HTTP/1.1 503 ")
-                    .contains("{\"message\":\"the Docker Engine at unix:///nowhere/docker.sock does not answer: ");
+                    .contains("{\"message\":\"the Docker Engine at unix:///nowhere/docker.sock is not responding: ");
         }
     }
 

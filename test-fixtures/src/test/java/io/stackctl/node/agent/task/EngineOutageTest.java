@@ -38,10 +38,10 @@ class EngineOutageTest {
         bench.follow(picture(1).with(task("t1")));
         bench.await("t1", Phase.RUNNING);
         bench.engine.goDown("stopped");
-        bench.awaitMessage("t1", "no container engine answers at fake: stopped");
+        bench.awaitMessage("t1", "cannot reach the Docker Engine at fake: stopped");
         bench.clock.pass(AgentLimits.ENGINE_GRACE.multipliedBy(10));
         bench.worker.follow(picture(2).with(task("t1")).with(task("t2")).build(), Map.of(), false);
-        bench.awaitMessage("t2", "no container engine answers");
+        bench.awaitMessage("t2", "cannot reach the Docker Engine");
         // The task says it a moment before the grace begins.
         Await.until("the grace is over", Bench.LIMIT, () -> {
             bench.clock.pass(AgentLimits.ENGINE_GRACE);
@@ -49,7 +49,7 @@ class EngineOutageTest {
                     .filter(status -> status.phase() == Phase.ORPHANED)
                     .isPresent();
         });
-        assertThat(bench.await("t2", Phase.ORPHANED).error()).contains("its container engine does not answer any more");
+        assertThat(bench.await("t2", Phase.ORPHANED).error()).contains("the Docker Engine on its node stopped responding");
         assertThat(bench.await("t1", Phase.RUNNING).halted()).isFalse();
 
         bench.engine.comeBack();

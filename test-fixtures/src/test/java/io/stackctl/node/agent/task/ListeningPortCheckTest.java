@@ -58,7 +58,7 @@ class ListeningPortCheckTest {
     void aTaskRunsOnceItListensAtAPortThatItsServicePublishes() {
         bench.follow(picture(1).with(publishing(Protocol.TCP)));
         passOnceAsked(AgentLimits.LISTEN_SILENCE);
-        assertThat(awaitError("nothing in its container listens on port 80").phase())
+        assertThat(awaitError("nothing in the container is listening on port 80").phase())
                 .isEqualTo(Phase.STARTING);
 
         bench.openPorts = WEB;
@@ -70,7 +70,7 @@ class ListeningPortCheckTest {
         bench.follow(picture(1).with(publishing(Protocol.TCP)));
         passOnceAsked(AgentLimits.LISTEN_PATIENCE);
         bench.await("t1", Phase.RUNNING);
-        awaitError("nothing in its container listens on port 80");
+        awaitError("nothing in the container is listening on port 80");
 
         bench.openPorts = WEB;
         awaitNoError();
@@ -81,7 +81,7 @@ class ListeningPortCheckTest {
         bench.openPorts = Optional.of(new OpenPorts(Set.of(), Set.of(80)));
         bench.follow(picture(1).with(publishing(Protocol.TCP)));
         passOnceAsked(AgentLimits.LISTEN_SILENCE);
-        awaitError("let it listen on 0.0.0.0");
+        awaitError("configure it to listen on 0.0.0.0");
     }
 
     @Test
@@ -91,7 +91,7 @@ class ListeningPortCheckTest {
         bench.follow(picture(1).network("back", "10.0.0.0/24").with(task));
         passOnceAsked(AgentLimits.LISTEN_PATIENCE);
         bench.await("t1", Phase.RUNNING);
-        awaitError("nothing in its container listens on port 81");
+        awaitError("nothing in the container is listening on port 81");
 
         bench.follow(picture(2).network("back", "10.0.0.0/24").with(task).serving(8080, task));
         awaitNoError();
@@ -142,12 +142,12 @@ class ListeningPortCheckTest {
         bench.follow(picture(1).with(publishing(Protocol.TCP)));
         passOnceAsked(AgentLimits.LISTEN_PATIENCE);
         bench.await("t1", Phase.RUNNING);
-        awaitError("nothing in its container listens");
+        awaitError("nothing in the container is listening");
         bench.engine.goDown("stopped");
-        awaitError("no container engine answers");
+        awaitError("cannot reach the Docker Engine");
 
         bench.engine.comeBack();
-        awaitError("nothing in its container listens");
+        awaitError("nothing in the container is listening");
         bench.openPorts = WEB;
         awaitNoError();
     }

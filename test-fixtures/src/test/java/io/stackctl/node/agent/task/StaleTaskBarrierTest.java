@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node was away while managers put the task {@code new} in the place of {@code old}, perhaps on the same volume. */
 class StaleTaskBarrierTest {
-    private static final String WAITS = "waits for what is no longer wanted on this node to stop: task old";
+    private static final String WAITS = "waiting for stale tasks on this node to stop: task old";
 
     @TempDir
     Path folder;
@@ -71,7 +71,7 @@ class StaleTaskBarrierTest {
         runOld();
         bench.restartWorker();
         bench.follow(picture(5).with(task("new")));
-        newStartsOnlyAfterOldHasStopped("waits until this node has looked for containers that are no longer wanted");
+        newStartsOnlyAfterOldHasStopped("waiting for this node to check for stale containers");
     }
 
     @Test

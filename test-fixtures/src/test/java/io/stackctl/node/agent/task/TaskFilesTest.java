@@ -97,7 +97,7 @@ class TaskFilesTest {
 
         assertThat(bench.await("t1", Phase.REJECTED).error())
                 .hasValueSatisfying(error -> assertThat(error)
-                        .isEqualTo("cannot fill in config app: " + reason)
+                        .isEqualTo("cannot render config app: " + reason)
                         .doesNotContain("hunter2"));
     }
 

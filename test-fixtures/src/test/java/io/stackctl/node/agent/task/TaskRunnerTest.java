@@ -185,7 +185,7 @@ class TaskRunnerTest {
         bench.engine.goDown("connection refused");
         bench.follow(picture(1).with(task("t1")));
 
-        var waiting = bench.awaitMessage("t1", "no container engine answers at fake: connection refused");
+        var waiting = bench.awaitMessage("t1", "cannot reach the Docker Engine at fake: connection refused");
         assertThat(waiting.phase()).isLessThan(Phase.READY);
         assertThat(waiting.error()).as("what ps shows").contains(waiting.message());
 
@@ -312,7 +312,7 @@ class TaskRunnerTest {
 
         bench.engine.vanish("t1");
 
-        assertThat(bench.await("t1", Phase.FAILED).error()).contains("task: its container was removed by someone else");
+        assertThat(bench.await("t1", Phase.FAILED).error()).contains("task: its container was removed outside of stackctl");
         assertThat(bench.engine.of("t1")).isEmpty();
     }
 
@@ -365,6 +365,6 @@ class TaskRunnerTest {
         bench.follow(picture(1).with(task("t1").naming(naming)));
 
         assertThat(bench.await("t1", Phase.REJECTED).error().orElseThrow())
-                .startsWith("cannot fill in the template {{.Node.Colour}}");
+                .startsWith("cannot expand template {{.Node.Colour}}");
     }
 }

@@ -179,7 +179,7 @@ class ReadRouterTest {
     void aWriteGoesToTheLeaderAndIsNeverStale() throws Exception {
         assertThat(reads.way(WRITE, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
         assertThat(refusal(reads.way(WRITE, stale())).getDescription())
-                .isEqualTo("--stale is for commands that only read");
+                .isEqualTo("--stale can only be used with read-only commands");
     }
 
     @Test

@@ -77,7 +77,7 @@ class RestoredStateTest {
         assertThat(restored(Optional.of("m2")).self().id()).isEqualTo(new NodeId("m2"));
         for (var name : List.of("w1", "nobody")) {
             assertThatThrownBy(() -> restored(Optional.of(name)))
-                    .hasMessageStartingWith("the backup has no manager " + name + "; it has ")
+                    .hasMessageStartingWith("the backup has no manager " + name + "; its managers are ")
                     .hasMessageContaining("(m1), ")
                     .hasMessageContaining("(m2)");
         }
