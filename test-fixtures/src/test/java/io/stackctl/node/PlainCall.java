@@ -74,8 +74,7 @@ final class PlainCall {
             if (status.getCode() == Status.Code.PERMISSION_DENIED && sentence.endsWith("was removed from swarm")) {
                 return EveryCallTest.Answer.WAS_REMOVED;
             }
-            if (status.getCode() == Status.Code.PERMISSION_DENIED
-                    && sentence.endsWith("is not a node certificate")) {
+            if (status.getCode() == Status.Code.PERMISSION_DENIED && sentence.endsWith("is not a node certificate")) {
                 return EveryCallTest.Answer.NOT_A_NODE;
             }
             if (status.getCode() == Status.Code.PERMISSION_DENIED && sentence.contains("stranger was revoked")) {

@@ -243,7 +243,8 @@ class TwoNodesTest {
                 ":7946");
         InstantSource ahead = () -> Instant.now().plus(Duration.ofHours(2));
         assertThatThrownBy(() -> new JoinClient(loops, ahead).join(wish, List.of(address)))
-                .hasMessageMatching("this host's clock reads \\S+Z, but the manager's reads \\S+Z: certificates would be invalid on one of the hosts; synchronize their clocks");
+                .hasMessageMatching(
+                        "this host's clock reads \\S+Z, but the manager's reads \\S+Z: certificates would be invalid on one of the hosts; synchronize their clocks");
         assertThat(store.state().nodes().size()).isEqualTo(1);
 
         InstantSource behind = () -> Instant.now().minus(Duration.ofMinutes(10));

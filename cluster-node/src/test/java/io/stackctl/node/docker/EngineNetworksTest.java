@@ -89,7 +89,8 @@ class EngineNetworksTest {
 
         assertThat(HiddenNetworks.of(http).subnets()).hasToString("[10.9.0.0/24]");
         assertThatThrownBy(() -> networks.ensure(network(RANGE)))
-                .hasMessageContaining("subnet 10.9.0.0/24 of network tools is in use on this host (Docker network shop_default)");
+                .hasMessageContaining(
+                        "subnet 10.9.0.0/24 of network tools is in use on this host (Docker network shop_default)");
     }
 
     @Test
@@ -217,7 +218,10 @@ class EngineNetworksTest {
         assertThat(engine.network("tools").path("Id").asString())
                 .as("made once")
                 .isEqualTo("id0");
-        assertThat(networks.ipv6Obstacle()).get().asString().contains("the Docker Engine rejects IPv6 networks: no IPv6 here");
+        assertThat(networks.ipv6Obstacle())
+                .get()
+                .asString()
+                .contains("the Docker Engine rejects IPv6 networks: no IPv6 here");
         assertThat(ipv6OfATask()).isEmpty();
     }
 

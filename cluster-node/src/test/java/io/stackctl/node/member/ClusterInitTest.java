@@ -82,8 +82,7 @@ class ClusterInitTest {
     @Test
     void encryptedNetworksAndOthersNeverShareAPort() throws Exception {
         assertThatThrownBy(() -> read(InitClusterRequest.newBuilder().setWireguardPort(4789)))
-                .hasMessageContaining(
-                        "UDP port 4789 cannot carry both encrypted and unencrypted overlay traffic");
+                .hasMessageContaining("UDP port 4789 cannot carry both encrypted and unencrypted overlay traffic");
         assertThat(read(InitClusterRequest.newBuilder().setDataPathPort(4788)).dataPathPort())
                 .isEqualTo(4788);
     }

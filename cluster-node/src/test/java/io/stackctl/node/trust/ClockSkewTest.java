@@ -33,7 +33,6 @@ class ClockSkewTest {
     void bothClocksAreNamed() {
         var skew = ClockSkew.between(NOW, NOW.plus(Duration.ofMinutes(10)), NOW);
         assertThat(skew.warning())
-                .contains(
-                        "this host's clock reads 2026-01-01T00:00:00Z, but the manager's reads 2026-01-01T00:10:00Z");
+                .contains("this host's clock reads 2026-01-01T00:00:00Z, but the manager's reads 2026-01-01T00:10:00Z");
     }
 }

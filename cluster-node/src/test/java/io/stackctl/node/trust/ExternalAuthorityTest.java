@@ -114,7 +114,8 @@ class ExternalAuthorityTest {
         assertThat(issue(authority("https://" + HOST + ":1/sign", url), request))
                 .contains("BEGIN CERTIFICATE");
         server.stop(0);
-        assertThatThrownBy(() -> issue(authority(url), request)).hasMessageStartingWith("no external CA signed the request: " + url);
+        assertThatThrownBy(() -> issue(authority(url), request))
+                .hasMessageStartingWith("no external CA signed the request: " + url);
     }
 
     @Test
@@ -156,7 +157,8 @@ class ExternalAuthorityTest {
         var other = Authority.create(now);
         var trust = Authority.trustOutside(other.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
         var by = ExternalAuthority.of(trust, Optional.empty()).orElseThrow();
-        assertThatThrownBy(() -> issue(by, SigningRequest.create())).hasMessageStartingWith("no external CA signed the request");
+        assertThatThrownBy(() -> issue(by, SigningRequest.create()))
+                .hasMessageStartingWith("no external CA signed the request");
         assertThat(asked.get().isEmpty()).isTrue();
     }
 

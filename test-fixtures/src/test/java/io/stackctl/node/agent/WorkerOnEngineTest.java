@@ -187,7 +187,8 @@ class WorkerOnEngineTest {
                 "t2 says that no engine answers",
                 LIMIT,
                 () -> status("web", "t2")
-                        .filter(status -> status.message().contains("cannot reach the Docker Engine at " + engine.host()))
+                        .filter(status ->
+                                status.message().contains("cannot reach the Docker Engine at " + engine.host()))
                         .isPresent());
         engine.boot();
 

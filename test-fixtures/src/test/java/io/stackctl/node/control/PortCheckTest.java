@@ -55,7 +55,8 @@ final class PortCheckTest {
     void whereNoTaskMayRunOnlyAPortOfTheMeshIsWarnedOf() throws Exception {
         var elsewhere = new Constraint("node.id", Constraint.Operator.EQUAL, "n2");
         assertThat(check(mesh("web").constraint(elsewhere)))
-                .containsExactly("service demo_web: on node host nginx has 8080; on that node, the program keeps the port");
+                .containsExactly(
+                        "service demo_web: on node host nginx has 8080; on that node, the program keeps the port");
         assertThat(check(mesh("web").replicas(0))).hasSize(1);
         assertThat(check(host("web").constraint(elsewhere))).isEmpty();
     }

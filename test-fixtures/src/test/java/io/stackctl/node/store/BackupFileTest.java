@@ -146,7 +146,8 @@ class BackupFileTest {
     void moreWorkForTheKeyThanIsSensibleIsNotDone() throws Exception {
         var file = written(ClusterState.EMPTY);
         replace(file, "pbkdf2-sha256 " + ROUNDS + " ", "pbkdf2-sha256 999999999 ");
-        assertThatThrownBy(() -> BackupFile.read(file, PASSPHRASE)).hasMessageContaining("key derivation that this version does not support");
+        assertThatThrownBy(() -> BackupFile.read(file, PASSPHRASE))
+                .hasMessageContaining("key derivation that this version does not support");
     }
 
     @Test

@@ -13,9 +13,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ClusterRequestsTest {
-    private static final String SAME =
-            "UDP port 5000 cannot carry both encrypted and unencrypted overlay traffic:"
-                    + " specify different ports for --data-path-port and --wireguard-port";
+    private static final String SAME = "UDP port 5000 cannot carry both encrypted and unencrypted overlay traffic:"
+            + " specify different ports for --data-path-port and --wireguard-port";
 
     private static ClusterState with(ClusterSettings settings) {
         return ClusterState.EMPTY.with(new Change.PutSettings(settings));

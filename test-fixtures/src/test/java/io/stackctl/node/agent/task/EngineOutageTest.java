@@ -49,7 +49,8 @@ class EngineOutageTest {
                     .filter(status -> status.phase() == Phase.ORPHANED)
                     .isPresent();
         });
-        assertThat(bench.await("t2", Phase.ORPHANED).error()).contains("the Docker Engine on its node stopped responding");
+        assertThat(bench.await("t2", Phase.ORPHANED).error())
+                .contains("the Docker Engine on its node stopped responding");
         assertThat(bench.await("t1", Phase.RUNNING).halted()).isFalse();
 
         bench.engine.comeBack();

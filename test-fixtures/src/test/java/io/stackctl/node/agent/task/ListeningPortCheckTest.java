@@ -58,7 +58,8 @@ class ListeningPortCheckTest {
     void aTaskRunsOnceItListensAtAPortThatItsServicePublishes() {
         bench.follow(picture(1).with(publishing(Protocol.TCP)));
         passOnceAsked(AgentLimits.LISTEN_SILENCE);
-        assertThat(awaitError("nothing in the container is listening on port 80").phase())
+        assertThat(awaitError("nothing in the container is listening on port 80")
+                        .phase())
                 .isEqualTo(Phase.STARTING);
 
         bench.openPorts = WEB;

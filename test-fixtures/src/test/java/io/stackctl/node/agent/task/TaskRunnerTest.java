@@ -312,7 +312,8 @@ class TaskRunnerTest {
 
         bench.engine.vanish("t1");
 
-        assertThat(bench.await("t1", Phase.FAILED).error()).contains("task: its container was removed outside of stackctl");
+        assertThat(bench.await("t1", Phase.FAILED).error())
+                .contains("task: its container was removed outside of stackctl");
         assertThat(bench.engine.of("t1")).isEmpty();
     }
 
