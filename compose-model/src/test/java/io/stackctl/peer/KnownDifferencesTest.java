@@ -74,7 +74,7 @@ class KnownDifferencesTest {
         List<String> lines = section.lines()
                 .filter(line -> line.startsWith("| "))
                 .map(line -> line.split(" \\| ", -1)[0].substring(2))
-                .filter(cell -> !cell.equals("what") && !cell.startsWith("---"))
+                .filter(cell -> !cell.equals("Case") && !cell.startsWith("---"))
                 .toList();
 
         assertThat(lines)
@@ -112,27 +112,26 @@ class KnownDifferencesTest {
     }
 
     private static final Map<String, String> TESTED_ELSEWHERE = Map.of(
-            "mistakes", "GoldenDiagnosticsTest",
+            "errors in a file", "GoldenDiagnosticsTest",
             "`127.0.0.1:80:80`", "StackConverterTest",
-            "`tmpfs` of a service", "StackConverterTest",
+            "service-level `tmpfs`", "StackConverterTest",
             "`oom_score_adj`", "SpecificationKeysTest",
             "`.env`", "ComposeCommandsTest",
             "a network, volume, secret or config in two files", "MergerTest",
             "the characters NEL, LS and PS", "YamlReaderTest",
-            "a text that begins with a line break, printed by `config`", "ConfigRoundTripTest",
-            "a dollar in what `config` prints", "ConfigRoundTripTest",
+            "a string with a leading line break in `config` output", "ConfigRoundTripTest",
+            "a `$` in `config` output", "ConfigRoundTripTest",
             "more than 1,000,000 keys and values in one file", "YamlReaderTest");
 
     static List<Difference> differences() {
         return List.of(
                 difference(
-                        "what only the manager refuses: bad modes, constraints, names, ports, times, two mounts with one"
-                                + " target, less than 4 MiB of memory",
+                        "errors that only the manager detects: invalid modes, constraints, names, ports or durations, two mounts with the same target, less than 4 MiB of memory",
                         web("ports: ['80:80', '80:81']\n    deploy: {endpoint_mode: bad}"),
                         Set.of(),
                         Set.of(DUPLICATE_PORT, INVALID_MODE)),
                 difference(
-                        "negative times of rollouts and restarts, negative numbers of CPUs",
+                        "negative update, rollback or restart durations, negative CPU counts",
                         web("deploy: {update_config: {monitor: -1s}, resources: {limits: {cpus: '-1'}}}"),
                         Set.of(INVALID_DURATION, INVALID_RESOURCES),
                         Set.of(INVALID_DURATION, INVALID_RESOURCES)),
@@ -148,16 +147,16 @@ class KnownDifferencesTest {
                         Set.of(IGNORED_KEY),
                         Set.of(IGNORED_KEY, NOW_HONOURED)),
                 difference(
-                        "`pid: service:db` and the like",
+                        "`pid: service:db` and similar references",
                         web("pid: 'service:db'"),
                         Set.of(IGNORED_KEY),
                         Set.of(IGNORED_KEY)),
                 difference(
-                        "keys of the Compose Specification",
+                        "keys from the Compose Specification",
                         web("platform: linux/amd64\n    gpus: all"),
                         Set.of(UNKNOWN_KEY),
                         Set.of(IGNORED_KEY)),
-                difference("`name` at the top", "name: mine\n" + web("init: true"), Set.of(UNKNOWN_KEY), Set.of()),
+                difference("top-level `name`", "name: mine\n" + web("init: true"), Set.of(UNKNOWN_KEY), Set.of()),
                 difference(
                         "`extends`, `include`, `!reset`, `!override`",
                         web("extends: {service: base}\n    labels: !reset []\n  base: {image: a, labels: [b]}"),
@@ -192,7 +191,7 @@ class KnownDifferencesTest {
                         Set.of(Code.UNSUPPORTED_VERSION),
                         Set.of()),
                 difference(
-                        "a `$` that starts no variable, as in `^[a-z]+$`",
+                        "a `$` that does not start a variable, as in `^[a-z]+$`",
                         web("user: a$"),
                         Set.of(INVALID_VARIABLE),
                         Set.of()),
@@ -202,26 +201,26 @@ class KnownDifferencesTest {
                         Set.of(WRONG_TYPE),
                         Set.of()),
                 difference(
-                        "`TOKEN=` while the shell has that variable",
+                        "`TOKEN=` when that variable is set in the shell",
                         web("environment: [B=]"),
                         Set.of(),
                         Set.of(Code.EMPTY_VALUE_FILLED)),
                 difference("`pull_policy`", web("pull_policy: always"), Set.of(UNKNOWN_KEY), Set.of()),
                 difference("`$FOO-bar`", web("hostname: $B-bar"), Set.of(UNBRACED_OPERATOR), Set.of(UNBRACED_OPERATOR)),
                 difference(
-                        "a dollar before no variable, in a value that has a variable behind it",
+                        "a stray `$` followed by a variable later in the same value",
                         web("hostname: a$.$B"),
                         Set.of(DROPPED_DOLLAR),
                         Set.of(DROPPED_DOLLAR)),
                 difference(
                         "a variable that is not set", web("user: a$A"), Set.of(UNSET_VARIABLE), Set.of(UNSET_VARIABLE)),
                 difference(
-                        "second YAML document of a file",
+                        "a second YAML document in a file",
                         web("init: true") + "---\n" + web("init: false"),
                         Set.of(EXTRA_DOCUMENT),
                         Set.of(EXTRA_DOCUMENT)),
                 difference(
-                        "ports that become one when files are merged",
+                        "ports that collapse into one entry when files are merged",
                         web("ports: ['80', '81']") + NEXT_FILE + web("init: true"),
                         Set.of(COLLAPSED_ENTRY),
                         Set.of(COLLAPSED_ENTRY)),
@@ -231,7 +230,7 @@ class KnownDifferencesTest {
                         Set.of(INVALID_NUMBER),
                         Set.of(INVALID_NUMBER, INVALID_SIZE)),
                 difference(
-                        "an image that is an ID alone, of 64 digits",
+                        "an image given only as a 64-digit ID",
                         "services: {web: {image: " + "c".repeat(64) + "}}\n",
                         Set.of(INVALID_IMAGE),
                         Set.of(INVALID_IMAGE)),

@@ -26,8 +26,7 @@ class ContentPlansTest {
         assertThat(refusal(create("demo_token")))
                 .isEqualTo("secret demo_token already exists and belongs to stack \"demo\"");
         assertThat(refusal(remove("demo_token")))
-                .isEqualTo("secret 'demo_token' belongs to stack \"demo\", and its revision 1 needs it; it goes with"
-                        + " the stack");
+                .isEqualTo("secret 'demo_token' belongs to stack \"demo\" and is needed by its revision 1; it is removed together with the stack");
     }
 
     @Test

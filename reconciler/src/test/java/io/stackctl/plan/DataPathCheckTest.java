@@ -36,14 +36,14 @@ class DataPathCheckTest {
         assertThat(trouble("198.18.0.0/16")).isEmpty();
         assertThat(trouble("172.30.0.0/20")).isEmpty();
         assertThat(trouble("10.255.0.0/16"))
-                .isEqualTo("range 10.255.0.0/16 overlaps 10.0.0.0/8, from which networks of containers get theirs");
+                .isEqualTo("range 10.255.0.0/16 overlaps 10.0.0.0/8, an address pool for container networks");
         assertThat(trouble("172.20.0.0/16")).isEqualTo("range 172.20.0.0/16 is in use: node-a has 172.20.0.7");
         assertThat(trouble("172.21.8.0/24"))
                 .isEqualTo("range 172.21.8.0/24 is in use: node-a has a route to 172.21.0.0/16");
         assertThat(trouble("172.22.0.0/16"))
                 .isEqualTo("range 172.22.0.0/16 overlaps network \"front\" (172.22.4.0/24)");
-        assertThat(trouble("172.0.0.0/8")).isEqualTo("range 172.0.0.0/8 must have a prefix of 16 to 28");
-        assertThat(trouble("224.1.0.0/16")).startsWith("range 224.1.0.0/16 is not for machines");
+        assertThat(trouble("172.0.0.0/8")).isEqualTo("range 172.0.0.0/8 must have a prefix length between 16 and 28");
+        assertThat(trouble("224.1.0.0/16")).startsWith("range 224.1.0.0/16 cannot be used for node addresses");
     }
 
     @Test
@@ -56,6 +56,6 @@ class DataPathCheckTest {
                 .isInstanceOfSatisfying(
                         NetworkPlans.Outcome.Refused.class,
                         refused -> assertThat(refused.why().sentence())
-                                .contains("subnet 198.19.4.0/24 overlaps 198.19.0.0/16, by which nodes pass on"));
+                                .contains("subnet 198.19.4.0/24 overlaps 198.19.0.0/16, which nodes use for the routing mesh"));
     }
 }

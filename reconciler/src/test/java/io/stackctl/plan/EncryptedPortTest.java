@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The port by which nodes exchange the packets of encrypted networks is no service's. */
 class EncryptedPortTest {
     private static final String TAKEN =
-            "UDP port 4788 is published by service shop_game, and nodes need it for encrypted"
-                    + " networks: publish another one, or choose theirs with \"stackctl swarm update --wireguard-port\"";
+            "UDP port 4788 is published by service shop_game, but nodes need it for encrypted networks: publish a different port, or change the nodes' port with \"stackctl swarm update --wireguard-port\"";
 
     private final Deploys deploys = new Deploys("node-a", "node-b");
 

@@ -74,7 +74,7 @@ class Ipv6NetworksTest {
         assertThat(deploys.accepted(stack, Deploys.PLAIN).warnings())
                 .singleElement()
                 .asString()
-                .contains("network demo_default has no IPv6 addresses: not every manager knows them yet");
+                .contains("network demo_default has no IPv6 addresses because not every manager supports IPv6 yet");
         deploys.deploy(stack);
         assertThat(made()).containsExactly(Optional.empty());
 
@@ -84,7 +84,7 @@ class Ipv6NetworksTest {
         assertThat(again.warnings())
                 .singleElement()
                 .asString()
-                .contains("network demo_default was made without IPv6 addresses; to change that");
+                .contains("network demo_default was created without IPv6; to enable it");
     }
 
     @Test
@@ -94,7 +94,7 @@ class Ipv6NetworksTest {
         assertThat(deploys.accepted(stack(network("demo_default", "")), Deploys.PLAIN)
                         .warnings())
                 .containsExactly(
-                        "network demo_default: tasks on node-b have no IPv6 address; \"stackctl doctor\" says why");
+                        "network demo_default: tasks on node-b have no IPv6 address; run \"stackctl doctor\" to see why");
     }
 
     @Test
@@ -102,16 +102,14 @@ class Ipv6NetworksTest {
         format(SINCE);
         deploys.deploy(stack(network("demo_default", "fd00:1:2:3::/64")));
         assertThat(refused("fd00:1:2:4::/112"))
-                .isEqualTo("network \"other\": subnet fd00:1:2:4::/112 is too small: an IPv6 address here ends with the"
-                        + " IPv4 address of its container, so take a prefix of 96 or less, such as fd00:1:2:4::/64");
+                .isEqualTo("network \"other\": subnet fd00:1:2:4::/112 is too small: each container's IPv6 address ends with its IPv4 address, so use a prefix length of 96 or less, such as fd00:1:2:4::/64");
         assertThat(refused("fe80::/64"))
                 .isEqualTo(
-                        "network \"other\": subnet fe80::/64 is not for networks: take a part of fd00::/8, or one that is"
-                                + " yours");
+                        "network \"other\": subnet fe80::/64 cannot be used for a network: use a subnet of fd00::/8, or a global range assigned to you");
         assertThat(refused("fd00:1:2::/48"))
                 .isEqualTo(
                         "network \"other\": subnet fd00:1:2::/48 overlaps network \"demo_default\" (fd00:1:2:3::/64);"
-                                + " choose another one, or none and the cluster does");
+                                + " choose a different subnet, or omit it to have one allocated");
     }
 
     private String refused(String subnet) {

@@ -53,10 +53,9 @@ class NetworkPlansTest {
         made(network("front", "10.70.0.0/24", "", ""));
 
         assertThat(refused(network("back", "10.70.0.128/25", "", "")))
-                .isEqualTo("network \"back\": subnet 10.70.0.128/25 overlaps network \"front\" (10.70.0.0/24); choose"
-                        + " another one, or none and the cluster does");
+                .isEqualTo("network \"back\": subnet 10.70.0.128/25 overlaps network \"front\" (10.70.0.0/24); choose a different subnet, or omit it to have one allocated");
         assertThat(refused(network("back", "10.0.0.0/24", "", "")))
-                .startsWith("network \"back\": subnet 10.0.0.0/24 holds the address of node node-a (10.0.0.1)");
+                .startsWith("network \"back\": subnet 10.0.0.0/24 contains the address of node node-a (10.0.0.1)");
     }
 
     @Test
@@ -70,10 +69,9 @@ class NetworkPlansTest {
         deploys.change(new Change.PutNode(node.with(node.description().with(networks), Deploys.NOW)));
 
         assertThat(refused(network("back", "10.80.0.0/24", "", "")))
-                .startsWith("network \"back\": subnet 10.80.0.0/24 holds the address of node node-a (10.80.0.7)");
+                .startsWith("network \"back\": subnet 10.80.0.0/24 contains the address of node node-a (10.80.0.7)");
         var warning =
-                "network back: subnet 10.80.1.0/24 overlaps 10.80.0.0/16, which node node-a has a route to: what has"
-                        + " these addresses there is not reached by nodes with the network";
+                "network back: subnet 10.80.1.0/24 overlaps 10.80.0.0/16, which node node-a has a route to: hosts in the overlapping range will be unreachable from nodes on this network";
         var back = network("back", "10.80.1.0/24", "", "");
         assertThat(NetworkPlans.warnings(deploys.state(), back)).containsExactly(warning);
         assertThat(NetworkPlans.warnings(deploys.state(), network("back", "10.81.0.0/24", "", "")))
@@ -93,11 +91,9 @@ class NetworkPlansTest {
         }
         assertThat(refused(sized("a", "large")))
                 .isEqualTo(
-                        "network \"a\": com.docker.network.driver.mtu is \"large\": give a number from 68 to 65535, or"
-                                + " none and the cluster takes what fits");
+                        "network \"a\": com.docker.network.driver.mtu is \"large\": specify a number from 68 to 65535, or omit the option to have the MTU chosen automatically");
         assertThat(NetworkPlans.warnings(deploys.state(), sized("a", "1450")))
-                .containsExactly("network a: packets of 1450 bytes (com.docker.network.driver.mtu) do not fit between"
-                        + " machines: the network card of node node-b has room for 1350");
+                .containsExactly("network a: an MTU of 1450 (com.docker.network.driver.mtu) is too large for traffic between nodes: the network interface of node node-b allows at most 1350");
         assertThat(NetworkPlans.warnings(deploys.state(), sized("a", "1350"))).isEmpty();
         assertThat(made(sized("a", "1350")).spec().driverOptions()).containsValue("1350");
     }
@@ -108,16 +104,15 @@ class NetworkPlansTest {
         assertThat(NetworkPlans.warnings(deploys.state(), secret)).isEmpty();
 
         deploys.change(new Change.PutNode(Deploys.node("node-b")));
-        assertThat(refused(secret)).startsWith("network \"a\": not every manager knows the option \"encrypted\" yet");
+        assertThat(refused(secret)).startsWith("network \"a\": not every manager supports the option \"encrypted\" yet");
         deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(4)));
         assertThat(NetworkPlans.warnings(deploys.state(), secret))
-                .containsExactly("network a is encrypted and no node has WireGuard: all of its tasks go to one node");
+                .containsExactly("network a is encrypted, but no node has WireGuard: all of its tasks are scheduled on one node");
         var able = deploys.state().nodes().values().findFirst().orElseThrow();
         var path = new DataPath("", 1500).withWireguardKey("key");
         deploys.change(new Change.PutNode(able.with(able.description().with(Optional.of(path)), Deploys.NOW)));
         assertThat(NetworkPlans.warnings(deploys.state(), secret))
-                .containsExactly("network a is encrypted: node-b has no WireGuard and no new task on it while other"
-                        + " nodes have some");
+                .containsExactly("network a is encrypted: node-b has no WireGuard and cannot run new tasks on this network while other nodes have tasks on it");
         assertThat(made(secret).spec().encrypted()).isTrue();
     }
 
@@ -133,7 +128,7 @@ class NetworkPlansTest {
         assertThat(deploys.accepted(stack, Deploys.PLAIN).warnings())
                 .singleElement()
                 .asString()
-                .startsWith("network demo_a: its packets can be read between machines");
+                .startsWith("network demo_a: traffic between nodes is not encrypted");
     }
 
     private static NetworkSpec encrypted(String name) {
@@ -159,12 +154,12 @@ class NetworkPlansTest {
         assertThat(refused(network("a", "10.70.0.0/24", "10.71.0.1", "")))
                 .contains("no matching subnet for gateway 10.71.0.1");
         assertThat(refused(network("a", "10.70.0.0/24", "10.70.0.255", "")))
-                .contains("has the addresses 10.70.0.1 to 10.70.0.254");
+                .contains("the host addresses of 10.70.0.0/24 are 10.70.0.1 to 10.70.0.254");
         assertThat(refused(network("a", "10.70.0.0/24", "", "10.70.0.0/16")))
                 .contains("no matching subnet for range 10.70.0.0/16");
-        assertThat(refused(network("a", "10.70.0.0/31", "", ""))).contains("must have a prefix of 8 to 30");
-        assertThat(refused(network("a", "127.1.0.0/24", "", ""))).contains("is not for networks");
-        assertThat(refused(network("a", "240.0.0.0/24", "", ""))).contains("is not for networks");
+        assertThat(refused(network("a", "10.70.0.0/31", "", ""))).contains("must have a prefix length between 8 and 30");
+        assertThat(refused(network("a", "127.1.0.0/24", "", ""))).contains("cannot be used for a network");
+        assertThat(refused(network("a", "240.0.0.0/24", "", ""))).contains("cannot be used for a network");
     }
 
     @Test

@@ -39,11 +39,11 @@ class RefusalsTest {
 
         assertThat(deploys.refused(spec))
                 .containsExactly(
-                        "network \"shop_default\" exists already and belongs to stack \"shop\"; choose another name,"
+                        "network \"shop_default\" already exists and belongs to stack \"shop\"; choose another name,"
                                 + " or declare it as external",
-                        "secret \"token\" exists already and belongs to stack \"shop\"; choose another name, or"
+                        "secret \"token\" already exists and belongs to stack \"shop\"; choose another name, or"
                                 + " declare it as external",
-                        "service \"shared\" exists already and belongs to stack \"shop\"; choose another name");
+                        "service \"shared\" already exists and belongs to stack \"shop\"; choose another name");
     }
 
     @Test
@@ -80,7 +80,7 @@ class RefusalsTest {
 
         assertThat(deploys.refused(demo(PortSpec.PublishMode.INGRESS)))
                 .containsExactly("port '80' is already in use by service 'shop_web' (" + id
-                        + ") as an ingress port; service \"demo_web\" needs another one");
+                        + ") as an ingress port; choose a different port for service \"demo_web\"");
         assertThat(deploys.refused(demo(PortSpec.PublishMode.HOST))).hasSize(1);
     }
 
@@ -94,7 +94,7 @@ class RefusalsTest {
                 .singleElement()
                 .satisfies(text -> assertThat(text)
                         .contains("in use by service 'demo_old'")
-                        .endsWith("that service has left the file: deploy with --prune, which removes it and gives the"
+                        .endsWith("that service is no longer in the compose file: deploy with --prune to remove it and give the"
                                 + " port to service \"demo_new\""));
         assertThat(deploys.deploy(renamed, Deploys.PRUNE).isEmpty()).isFalse();
     }
@@ -146,7 +146,7 @@ class RefusalsTest {
 
         var internal = Specs.internal(Specs.network("demo_default"));
         assertThat(deploys.refused(Specs.withNetworks(stack, internal)))
-                .containsExactly("network \"demo_default\" cannot change (internal) while it is in use by demo_web;"
+                .containsExactly("network \"demo_default\" cannot be changed (internal) while it is in use by demo_web;"
                         + " give the network another name, or remove those services first");
 
         var plan = deploys.deploy(
@@ -163,9 +163,9 @@ class RefusalsTest {
         var spec = Specs.stack("demo", Specs.constrained(Specs.service("demo_web"), "node.labels.zone==a"));
 
         assertThat(deploys.refused(spec))
-                .containsExactly("no node of the cluster can run service \"demo_web\":"
-                        + "\n  node-a, node-b: does not meet node.labels.zone==a (it has none)"
-                        + "\n  (--allow-pending deploys all the same)");
+                .containsExactly("no node in the cluster can run service \"demo_web\":"
+                        + "\n  node-a, node-b: does not satisfy node.labels.zone==a (not set on the node)"
+                        + "\n  (use --allow-pending to deploy anyway)");
         assertThat(deploys.accepted(spec, new DeployOptions(false, true))
                         .placement()
                         .waiting())
@@ -225,7 +225,7 @@ class RefusalsTest {
         deploys.change(new Change.PutService(service));
 
         assertThat(deploys.refused(Specs.stack("demo", spec)))
-                .containsExactly("service \"demo_web\" exists already and belongs to no stack; choose another name");
+                .containsExactly("service \"demo_web\" already exists and belongs to no stack; choose another name");
     }
 
     private static ServiceSpec withReplicas(ServiceSpec spec, int replicas) {

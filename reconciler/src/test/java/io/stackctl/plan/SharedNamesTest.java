@@ -33,7 +33,7 @@ class SharedNamesTest {
         assertThat(cluster.deploy(second).warnings())
                 .singleElement()
                 .satisfies(text -> assertThat(text)
-                        .startsWith("on network proxy the name db also leads to shop_db of another stack"));
+                        .startsWith("on network proxy, the name db also resolves to shop_db of another stack"));
 
         var changed = second.withServices(List.of(Specs.image(second.services().getFirst(), "image:2")));
         assertThat(cluster.deploy(changed).warnings()).isEmpty();

@@ -31,7 +31,7 @@ class SpecDiffTest {
                                 "an empty variable",
                                 Specs.environment(WEB, "A="),
                                 Specs.environment(WEB, "A"),
-                                "environment A: \"\" -> (taken away) !"),
+                                "environment A: \"\" -> (unset) !"),
                         new Case(
                                 "a password",
                                 Specs.environment(WEB, "DB_PASSWORD=one"),

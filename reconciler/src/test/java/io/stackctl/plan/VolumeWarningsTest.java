@@ -31,7 +31,7 @@ class VolumeWarningsTest {
         assertThat(one.accepted(changed, Deploys.PLAIN).warnings())
                 .singleElement()
                 .satisfies(text -> assertThat(text)
-                        .startsWith("volume demo_data exists on node-a with other options than the file's (o, type)")
+                        .startsWith("volume demo_data already exists on node-a with options that differ from the compose file (o, type)")
                         .contains("stackctl service rm demo_db", "docker volume rm demo_data on that node")
                         .doesNotContain("hush"));
 
@@ -49,7 +49,7 @@ class VolumeWarningsTest {
         assertThat(two.accepted(stack, Deploys.PLAIN).warnings())
                 .singleElement()
                 .satisfies(text -> assertThat(text)
-                        .startsWith("service demo_db may run on 2 nodes, and each has a volume demo_data of its own")
+                        .startsWith("service demo_db may run on 2 nodes, and each has its own local volume demo_data")
                         .contains("placement constraint"));
         running(two, stack);
         assertThat(two.accepted(stack, Deploys.PLAIN).warnings()).isEmpty();

@@ -54,8 +54,7 @@ class AddressSpaceTest {
         var machine = machine("10.0.0.9", "10.0.0.0/23", "10.0.2.0/23");
         assertThat(served(machine).subnet()).isEmpty();
         assertThat(Subnets.whyNone(state(machine), served(machine)))
-                .isEqualTo("all address pools of the cluster are in use, by networks or by what these nodes reach"
-                        + " themselves: n0; give the network a subnet of its own");
+                .isEqualTo("all address pools of the cluster are in use by networks or by the addresses and routes of these nodes: n0; specify a subnet for the network");
     }
 
     /** The network, after the cluster has looked for a subnet. */

@@ -148,7 +148,7 @@ class FiltersTest {
                         .with("a", Specs.plain())
                         .place("a", 1)
                         .reasons())
-                .containsValue("no suitable node (container engine does not answer on 1 node)");
+                .containsValue("no suitable node (Docker Engine not responding on 1 node)");
     }
 
     @Test
@@ -210,7 +210,7 @@ class FiltersTest {
 
         cluster.apply(new Change.PutNode(Nodes.in(able, Node.State.DISCONNECTED)));
         assertThat(cluster.place("a", 1).reasons())
-                .containsValue("no suitable node (encrypted network of other nodes, but no WireGuard on 2 nodes; 1 node"
+                .containsValue("no suitable node (missing WireGuard for an encrypted network on 2 nodes; 1 node"
                         + " not available for new tasks)");
         cluster.with("b", Specs.plain());
         assertThat(cluster.place("b", 2).reasons()).isEmpty();

@@ -111,7 +111,7 @@ class GoTemplateTest {
     @CsvSource(
             delimiter = '~',
             value = {
-                "{{.Nam}} ~ can't evaluate field Nam; there are .Name, .Empty",
+                "{{.Nam}} ~ can't evaluate field Nam; available fields: .Name, .Empty",
                 "{{.Name.Deeper}} ~ can't evaluate field Deeper in type string",
                 "{{index .Tags 7}} ~ index out of range: 7",
                 "{{eq .Name 1}} ~ incompatible types for comparison",

@@ -92,10 +92,10 @@ class AbsentFieldsTest {
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
                 .isEqualTo(
-                        "template: can't evaluate field Stat; there are .State, .StartedAt, .CompletedAt, .Message\n");
+                        "template: can't evaluate field Stat; available fields: .State, .StartedAt, .CompletedAt, .Message\n");
         assertThat(CommandRun.of(cluster, "service", "inspect", "web", "-f", "{{.Nam}}")
                         .err())
-                .contains("can't evaluate field Nam; there are .ID, .Version,", ".PreviousSpec");
+                .contains("can't evaluate field Nam; available fields: .ID, .Version,", ".PreviousSpec");
     }
 
     record Inspected(List<String> command, Shape.Struct shape) {

@@ -83,7 +83,7 @@ class CommandLineTest {
                 "ps --no-trun demo ~ unknown flag: --no-trun (did you mean --no-trunc?)",
                 "ps --filter ~ flag needs an argument: --filter",
                 "ps -f x demo ~ invalid argument \"x\" for \"-f, --filter\" flag: bad format of filter (expected name=value)",
-                "ps -f x=y demo ~ invalid filter 'x': the filters here are id, name, node, desired-state",
+                "ps -f x=y demo ~ invalid filter 'x': valid filters are id, name, node, desired-state",
                 "ps -f desired-state=gone demo ~ invalid desired-state filter: 'gone'",
                 "rm --detach=maybe x ~ invalid argument \"maybe\" for \"-d, --detach\" flag: strconv.ParseBool",
                 "rm --timeout=soon x ~ invalid argument \"soon\" for \"--timeout\" flag: time: invalid duration",

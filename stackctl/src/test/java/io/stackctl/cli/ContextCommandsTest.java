@@ -71,7 +71,7 @@ class ContextCommandsTest {
         assertThat(run("context ls").out().lines().map(line -> line.replaceAll(" {2,}", "|")))
                 .containsExactly(
                         "NAME|DESCRIPTION|ENDPOINT|CERTIFICATE",
-                        "default|The daemon of this machine|unix:///run/stackctl/stackctl.sock|",
+                        "default|The local daemon|unix:///run/stackctl/stackctl.sock|",
                         "production *|main|ssh://root@manager1:2222|");
         assertThat(run("context ls -q").out()).isEqualTo("default\nproduction\n");
         assertThat(run(Map.of(), "context", "inspect", "--format", "{{.Endpoint}} {{.Current}}")
@@ -97,13 +97,13 @@ class ContextCommandsTest {
                 "context create production --host unix:///x.sock ~ context \"production\" already exists",
                 "context create default --host unix:///x.sock ~ \"default\" is a reserved context name",
                 "context create ../up --host unix:///x.sock ~ context name \"../up\" is invalid",
-                "context create fresh --host tcp://m1 ~ a tcp:// host needs a client certificate: --certificate-from ssh://",
-                "context create fresh --host tcp://m1 --certificate none.pem ~ there is no client certificate at none.pem",
-                "context create fresh --host ssh://m1 --certificate x.pem ~ a client certificate opens tcp:// hosts, and this",
-                "context create fresh --host ssh://m1 --certificate-from ssh://m1 ~ a client certificate opens tcp:// hosts",
+                "context create fresh --host tcp://m1 ~ a tcp:// host needs a client certificate: request one from a manager with --certificate-from ssh://",
+                "context create fresh --host tcp://m1 --certificate none.pem ~ client certificate file none.pem does not exist",
+                "context create fresh --host ssh://m1 --certificate x.pem ~ a client certificate applies only to tcp:// hosts, but the host",
+                "context create fresh --host ssh://m1 --certificate-from ssh://m1 ~ a client certificate applies only to tcp:// hosts",
                 "context create fresh --host tcp://m1 --certificate x --certificate-from y ~ conflicting options: cannot",
                 "context create fresh --host tcp://m1 --certificate-from z ~ invalid host z",
-                "context create fresh --host tcp://m1 --certificate-from ssh://m1 --valid x ~ --valid x: a duration such as",
+                "context create fresh --host tcp://m1 --certificate-from ssh://m1 --valid x ~ --valid x: expected a duration such as",
                 "context create fresh --host tcp://m1 --certificate-from ssh://m1 ~ no daemon at ssh://m1",
                 "context create fresh --host tcp://m1:0 ~ invalid host tcp://m1:0",
                 "context create fresh --host tcp://m1:99999 ~ invalid host tcp://m1:99999",
@@ -112,9 +112,9 @@ class ContextCommandsTest {
                 "context update default --description x ~ \"default\" is a reserved context name",
                 "context update production --renew ~ context \"production\" has no client certificate to renew",
                 "context update production --host tcp://m1 ~ a tcp:// host needs a client certificate",
-                "--host ssh://m1 --certificate x.pem ls ~ --certificate opens tcp:// hosts, and this is ssh://m1",
-                "swarm client create ci --valid forever ~ --valid forever: a duration such as 12h or 90d is expected",
-                "context create fresh ~ name the host of the context",
+                "--host ssh://m1 --certificate x.pem ls ~ --certificate applies only to tcp:// hosts, but the host is ssh://m1",
+                "swarm client create ci --valid forever ~ --valid forever: expected a duration such as 12h or 90d",
+                "context create fresh ~ specify the context's host",
                 "context create fresh --host http://x ~ invalid host http://x",
                 "context create fresh --host ssh://-oProxyCommand=x ~ invalid host ssh://-oProxyCommand=x",
                 "context create fresh --host ssh://a@-b ~ invalid host ssh://a@-b",
@@ -163,6 +163,6 @@ class ContextCommandsTest {
         Files.writeString(file, "nothing");
         var run = run(Map.of(), Arrays.asList("--context", "production", "ls").toArray(String[]::new));
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains(file + " names no host");
+        assertThat(run.err()).contains(file + " has no valid host");
     }
 }

@@ -42,7 +42,7 @@ class ConvertCommandTest {
         assertThat(service.at("/TaskTemplate/RestartPolicy/Condition").asString())
                 .isEqualTo("any");
         assertThat(run.err())
-                .contains("demo_app leaves out privileged, shm_size", "Docker publishes it on every address");
+                .contains("demo_app omits privileged, shm_size", "Docker publishes it on every address");
     }
 
     @Test

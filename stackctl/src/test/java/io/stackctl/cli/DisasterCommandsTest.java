@@ -62,7 +62,7 @@ class DisasterCommandsTest {
         var file = Files.writeString(folder.resolve("today.backup"), "yesterday's");
         var run = backup(file);
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("is there already, and a backup never overwrites");
+        assertThat(run.err()).contains("already exists, and a backup never overwrites");
         assertThat(file).hasContent("yesterday's");
     }
 
@@ -87,11 +87,11 @@ class DisasterCommandsTest {
         var file = folder.resolve("today.backup").toString();
         var without = CommandRun.of(cluster, "cluster", "backup", "-o", file);
         assertThat(without.code()).isEqualTo(1);
-        assertThat(without.err()).contains("no passphrase: name a file that holds it with --passphrase-file");
+        assertThat(without.err()).contains("no passphrase given: provide one with --passphrase-file");
 
         var small = CommandRun.reading(cluster, "short\n", "cluster", "backup", "-o", file, "--passphrase-file", "-");
         assertThat(small.code()).isEqualTo(1);
-        assertThat(small.err()).contains("it must have 12 characters at least");
+        assertThat(small.err()).contains("it must have at least 12 characters");
 
         var missing = CommandRun.of(cluster, "cluster", "backup", "-o", file, "--passphrase-file", file + ".none");
         assertThat(missing.err()).contains("cannot read ").contains("no such file or directory");
@@ -104,11 +104,11 @@ class DisasterCommandsTest {
         var run = restore(file, "--node", "node-a");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out())
-                .contains("Cluster cluster-1 is back as of ")
+                .contains("Cluster cluster-1 restored to its state at ")
                 .contains("(revision 812): 3 nodes, 1 stack")
                 .contains("Current node (id-node-a) is its only manager.")
                 .contains("    stackctl swarm join --token SWMTKN-1-digest-secret 192.0.2.9:2377");
-        assertThat(run.err()).contains("No longer in the cluster: node-b.").contains("swarm leave --force");
+        assertThat(run.err()).contains("Removed from the cluster: node-b.").contains("swarm leave --force");
         assertThat(cluster.disaster.content).hasSize(300_003).endsWith("end");
         var options = cluster.disaster.restored.orElseThrow();
         assertThat(options.getPassphrase()).isEqualTo(FakeDisaster.PASSPHRASE);
@@ -155,14 +155,14 @@ class DisasterCommandsTest {
             var run = CommandRun.of(cluster, words);
             assertThat(run.code()).as(run.err()).isZero();
             assertThat(run.out())
-                    .contains("Cluster cluster-1 goes on: current node (id-node-a) is now its only manager.");
-            assertThat(run.err()).contains("No longer in the cluster: node-b, node-c.");
+                    .contains("Cluster cluster-1 recovered: current node (id-node-a) is now its only manager.");
+            assertThat(run.err()).contains("Removed from the cluster: node-b, node-c.");
         }
         cluster.disaster.failure =
-                Optional.of(Status.FAILED_PRECONDITION.withDescription("a majority of the managers answers"));
+                Optional.of(Status.FAILED_PRECONDITION.withDescription("the swarm has a quorum"));
         var refused = CommandRun.of(cluster, "cluster", "recover");
         assertThat(refused.code()).isEqualTo(1);
-        assertThat(refused.err()).startsWith("a majority of the managers answers");
+        assertThat(refused.err()).startsWith("the swarm has a quorum");
         assertThat(refused.out()).isEmpty();
     }
 }

@@ -36,6 +36,6 @@ class EndOfOptionsTest {
     void execExplainsAMissingCommandAndAMisplacedOption() {
         assertThat(CommandRun.of(cluster, "exec", "web", "--").err()).contains("no command after --");
         assertThat(CommandRun.of(cluster, "exec", "web", "-it", "--", "sh").err())
-                .contains("options go before the service");
+                .contains("options must come before the service");
     }
 }

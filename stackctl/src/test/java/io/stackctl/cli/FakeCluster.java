@@ -206,7 +206,7 @@ public final class FakeCluster implements AutoCloseable {
                                 .addAllDetails(unplaceable)
                                 .build());
                 to.onError(Status.FAILED_PRECONDITION
-                        .withDescription("no node of the cluster can run service \"demo_web\"")
+                        .withDescription("no node in the cluster can run service \"demo_web\"")
                         .asException(trailers));
             } else {
                 answer(to, deployed);

@@ -19,7 +19,7 @@ class LostConnectionsTest {
         cluster.losesServices = true;
         var run = CommandRun.of(cluster, "run", "--name", "once", "app:1", "true");
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("the task was removed before it ended");
+        assertThat(run.err()).contains("the task was removed before it finished");
         assertThat(cluster.removedServices).containsExactly("sid-once");
     }
 

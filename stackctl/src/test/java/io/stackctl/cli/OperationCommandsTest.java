@@ -41,7 +41,7 @@ class OperationCommandsTest {
         var run = CommandRun.of(cluster, "stop", "demo");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).isEqualTo("Stopping service demo_web\n");
-        assertThat(run.err()).contains("service demo_mail is stopped already");
+        assertThat(run.err()).contains("service demo_mail is already stopped");
         assertThat(cluster.operations.asked)
                 .singleElement()
                 .satisfies(request ->
@@ -84,7 +84,7 @@ class OperationCommandsTest {
         var run = CommandRun.of(cluster, "deploy", "-c", file.toString(), "--canary", "10%", "demo");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.err())
-                .contains("canary of demo serves: web: 1 of 2 tasks have the new version")
+                .contains("canary of demo is serving: web: 1 of 2 tasks have the new version")
                 .contains("stackctl promote demo", "stackctl abort demo");
         assertThat(cluster.deploys).singleElement().satisfies(deploy -> {
             assertThat(deploy.getCanary()).isEqualTo(10);
@@ -92,21 +92,21 @@ class OperationCommandsTest {
         });
         assertThat(CommandRun.of(cluster, "deploy", "-c", file.toString(), "--canary", "many", "demo")
                         .err())
-                .contains("a number of tasks, such as 1, or a part of them, such as 10%");
+                .contains("expected a number of tasks, such as 1, or a percentage, such as 10%");
     }
 
     @Test
     void listsSayThatAnUpdateIsHeld() {
         cluster.services.add(canary().task(serving(1)).build());
         assertThat(CommandRun.of(cluster, "ps", "demo").err())
-                .contains("demo_web: canary, 1 of 2 tasks have the new version; go on with: stackctl promote demo");
+                .contains("demo_web: canary, 1 of 2 tasks have the new version; continue with: stackctl promote demo");
     }
 
     @Test
     void onlyADeployThatHasNotEndedIsAborted() {
         cluster.revisions.add(Samples.revision(43, StackRevision.Result.SETTLED));
         assertThat(CommandRun.of(cluster, "abort", "demo").err())
-                .contains("nothing to abort: revision 43 of demo has ended");
+                .contains("nothing to abort: revision 43 of demo has already finished");
         cluster.revisions.add(Samples.revision(44, StackRevision.Result.PAUSED));
         assertThat(CommandRun.of(cluster, "abort", "-d", "demo").code()).isZero();
         assertThat(cluster.rollbacks)
@@ -137,6 +137,6 @@ class OperationCommandsTest {
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
                 .contains(
-                        "no such service: demo_wep (did you mean demo_web?); an image of that name is demo_wep:latest");
+                        "no such service: demo_wep (did you mean demo_web?); to run an image with that name, specify demo_wep:latest");
     }
 }

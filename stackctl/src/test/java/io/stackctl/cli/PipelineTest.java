@@ -160,7 +160,7 @@ class PipelineTest {
     @Test
     void aReportOfAnotherKindIsRefused() {
         var run = CommandRun.of(cluster, "deploy", "-c", file.toString(), "--report", "html=x", "demo");
-        assertThat(run.err()).isEqualTo("invalid argument \"html=x\" for \"--report\" flag: write junit=FILE\n");
+        assertThat(run.err()).isEqualTo("invalid argument \"html=x\" for \"--report\" flag: expected junit=FILE\n");
     }
 
     private List<Element> cases() throws Exception {

@@ -134,8 +134,7 @@ class ReadCommandsTest {
         cluster.services.set(
                 0, service("db").mounts(volume).task(before).task(serving(1)).build());
         assertThat(CommandRun.of(cluster, "ps", "demo").err())
-                .isEqualTo("WARNING: demo_db.1: it ran on node-a before, and what it had in volume demo_data is still"
-                        + " there\n");
+                .isEqualTo("WARNING: demo_db.1: previously ran on node-a; its data in volume demo_data is still on that node\n");
     }
 
     @Test
@@ -298,6 +297,6 @@ class ReadCommandsTest {
     void aWrongTemplateIsOneLineAndEndsWithOne() {
         var run = CommandRun.of(cluster, "ls", "--format", "{{.Nam}}");
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).isEqualTo("template: can't evaluate field Nam; there are .Name, .Services\n");
+        assertThat(run.err()).isEqualTo("template: can't evaluate field Nam; available fields: .Name, .Services\n");
     }
 }

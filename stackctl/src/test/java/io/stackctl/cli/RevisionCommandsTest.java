@@ -104,12 +104,12 @@ class RevisionCommandsTest {
                 .containsExactly(
                         "demo  revision 42 -> 43 (not applied)",
                         "~ config nginx.conf      new version 3f2a (was 91bc); used by web",
-                        "- service cron           2 tasks stopped (left the file; --prune)",
+                        "- service cron           2 tasks stopped (no longer in the compose file; --prune)",
                         "~ service web            6 tasks replaced, start-first, 2 at a time",
                         "    environment DB_PASSWORD  (value changed, hidden)",
                         "    image        web:1 -> web:2",
                         "! drift: worker deploy.replicas is 6 in the cluster, 4 in revision 42",
-                        "! drift: mail was removed by itself, revision 42 has it",
+                        "! drift: mail was removed manually, but is part of revision 42",
                         "Placement: ok (node-a 2)",
                         "Plan: 0 to create, 2 to change (6 tasks restart), 1 to remove.   plan 7d1c0a52b1e94f30");
     }

@@ -16,14 +16,14 @@ class TrustCommandsTest {
                 "init --ca-cert x --external-ca foo=bar | the external-ca option needs a protocol= parameter",
                 "init --ca-cert x --external-ca protocol=baz | unrecognized external CA protocol baz",
                 "init --ca-cert x --external-ca protocol=cfssl | the external-ca option needs a url= parameter",
-                "init --external-ca protocol=cfssl,url=https://a | --external-ca needs --ca-cert",
-                "init --ca-key k | --ca-cert and --ca-key go together",
-                "init --ca-cert c | --ca-cert needs --ca-key, or an --external-ca that has the key",
-                "init --max-snapshots 3 | --max-snapshots: the newest snapshot is kept",
-                "init --snapshot-interval 5 | --snapshot-interval: a snapshot is taken after 10000 entries",
-                "init --data-path-port 700 | invalid data path port 700: give one from 1024 to 49151",
+                "init --external-ca protocol=cfssl,url=https://a | --external-ca requires --ca-cert",
+                "init --ca-key k | --ca-key requires --ca-cert",
+                "init --ca-cert c | --ca-cert requires --ca-key, or an --external-ca that holds the key",
+                "init --max-snapshots 3 | --max-snapshots: only the newest snapshot is kept",
+                "init --snapshot-interval 5 | --snapshot-interval: a snapshot is always taken after 10000 entries",
+                "init --data-path-port 700 | invalid data path port 700: must be from 1024 to 49151",
                 "update --max-snapshots 1 | --max-snapshots",
-                "update --advertise-addr 192.0.2.7 --autolock | are of this node alone",
+                "update --advertise-addr 192.0.2.7 --autolock | apply only to this node",
                 "update --autolock=perhaps | invalid argument \"perhaps\"",
                 "ca --ca-cert c | `--ca-cert` flag requires the `--rotate` flag to update the CA",
                 "ca --ca-key k | `--ca-key` flag requires the `--rotate` flag to update the CA",
@@ -48,9 +48,9 @@ class TrustCommandsTest {
     @Test
     void aNodeIsToldItsNewAddress() {
         var told = CommandRun.of(new FakeCluster(), "swarm", "update", "--advertise-addr", "192.0.2.7");
-        assertThat(told.out()).isEqualTo("This node is reached at 192.0.2.7:2377.\n");
+        assertThat(told.out()).isEqualTo("This node is now reachable at 192.0.2.7:2377.\n");
         var seen = CommandRun.of(new FakeCluster(), "swarm", "update", "--manager-addr", "192.0.2.1:2377");
-        assertThat(seen.out()).isEqualTo("This node is reached where it calls from, port 2377.\n");
+        assertThat(seen.out()).isEqualTo("This node is now reachable at the source address of its connections, on port 2377.\n");
     }
 
     @Test

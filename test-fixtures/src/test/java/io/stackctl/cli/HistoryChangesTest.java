@@ -52,7 +52,7 @@ class HistoryChangesTest {
                             "~ service web",
                             "environment DB_PASSWORD (value changed, hidden)",
                             "image app:1 -> app:2")
-                    .endsWith("the oldest that is kept");
+                    .endsWith("oldest retained revision");
             assertThat(ProcessRun.of(cluster, "history", "--changes", "--format", "{{.Revision}}", "demo")
                             .out())
                     .isEqualTo("2\n1\n");

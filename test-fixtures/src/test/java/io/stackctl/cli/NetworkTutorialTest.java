@@ -118,7 +118,7 @@ class NetworkTutorialTest {
 
         assertThat(refused("network create --subnet 10.70.0.64/26 other"))
                 .contains("subnet 10.70.0.64/26 overlaps network \"front\" (10.70.0.0/24)");
-        assertThat(refused("network create --subnet 127.0.0.0/24 other")).contains("is not for networks");
+        assertThat(refused("network create --subnet 127.0.0.0/24 other")).contains("cannot be used for a network");
         assertThat(refused("network create --subnet 10.71.0.5/24 other"))
                 .isEqualTo("invalid subnet 10.71.0.5/24: it should be 10.71.0.0/24\n");
         assertThat(refused("network create --subnet 10.71.0.0/24 --gateway 10.72.0.1 other"))
@@ -142,7 +142,7 @@ class NetworkTutorialTest {
         assertThat(good("network inspect --verbose front")).contains("\"VIP\": \"" + address + "\"");
         assertThat(good("network inspect --pretty front")).contains("Service:\tweb  " + address + "\n - web.1.");
         assertThat(good("network inspect --pretty tiny"))
-                .contains("Service:\tweb  (the network has no free address for it: its name leads to its tasks)");
+                .contains("Service:\tweb  (no free address for a virtual IP: its name resolves to its tasks)");
 
         good("service update --update-monitor 1ms --endpoint-mode dnsrr web");
         Await.until("it has none", LIMIT, () -> !good("service inspect web").contains("VirtualIPs"));
@@ -193,7 +193,7 @@ class NetworkTutorialTest {
                 .isEqualTo("operation is not permitted on predefined bridge network\n");
         assertThat(refused("network create -d bridge a")).contains("docker network create");
         assertThat(refused("network create --ipv4=false a")).contains("always have IPv4 addresses");
-        assertThat(refused("network create --subnet fd00:1::/64 a")).contains("--subnet fd00:1::/64 needs --ipv6");
+        assertThat(refused("network create --subnet fd00:1::/64 a")).contains("--subnet fd00:1::/64 requires --ipv6");
         assertThat(refused("network create --ipv6 --subnet fd00:1::/112 a")).contains("is too small");
         assertThat(refused("network create a.b")).isEqualTo("name must be valid as a DNS name component\n");
         assertThat(refused("network rm egde")).isEqualTo("network egde not found; did you mean \"edge\"?\n");
@@ -202,7 +202,7 @@ class NetworkTutorialTest {
         assertThat(missing.code()).isEqualTo(1);
         assertThat(missing.out()).isEqualTo("[]\n");
         assertThat(missing.err()).isEqualTo("network nosuch not found\n");
-        assertThat(refused("network inspect bridge")).contains("'docker network inspect bridge' shows it there");
+        assertThat(refused("network inspect bridge")).contains("run 'docker network inspect bridge' on that host");
         assertThat(refused("network connect --alias web edge c1"))
                 .contains("stackctl service update --network-add edge SERVICE");
     }
@@ -229,7 +229,7 @@ class NetworkTutorialTest {
         assertThat(good("network ls -f label=com.docker.stack.namespace=demo --format {{.Name}}"))
                 .isEqualTo("demo_back\n");
         good("service rm demo_web");
-        assertThat(refused("network rm demo_back")).contains("belongs to stack \"demo\", and its revision 1 needs it");
+        assertThat(refused("network rm demo_back")).contains("belongs to stack \"demo\" and is needed by its revision 1");
         assertThat(good("network prune -f")).isEmpty();
     }
 }

@@ -164,6 +164,6 @@ class ServiceTutorialTest {
         assertThat(run("service scale rediss=2").err()).isEqualTo("no such service: rediss (did you mean redis?)\n");
         var nowhere = run("service update --constraint-add node.labels.zone==moon redis");
         assertThat(nowhere.code()).isEqualTo(6);
-        assertThat(nowhere.err()).contains("fake: does not meet node.labels.zone==moon");
+        assertThat(nowhere.err()).contains("fake: does not satisfy node.labels.zone==moon");
     }
 }

@@ -168,7 +168,7 @@ class TcpHostTest {
     private void createContext() {
         var created = good("context create prod --host tcp://127.0.0.1:" + port.port()
                 + " --certificate-from unix:///manager.sock --valid 5d");
-        assertThat(created.err()).startsWith("client certificate tester@prod (").contains(") holds until ");
+        assertThat(created.err()).startsWith("client certificate tester@prod (").contains(") is valid until ");
     }
 
     private Path kept() {
@@ -190,8 +190,8 @@ class TcpHostTest {
                 .contains("\"CertificateExpires\": \"", "\"ClusterID\": \"cluster-1\"", "Client certificate: ")
                 .doesNotContain("PRIVATE");
         assertThat(Files.readString(kept())).contains("PRIVATE KEY");
-        assertThat(run("swarm leave").err()).startsWith("this acts on the machine of the daemon");
-        assertThat(good("context rm -f prod").err()).contains("; stackctl swarm client rm revokes it.");
+        assertThat(run("swarm leave").err()).startsWith("this command acts on the daemon's host");
+        assertThat(good("context rm -f prod").err()).contains("; revoke it with stackctl swarm client rm.");
         assertThat(kept()).doesNotExist();
     }
 
@@ -231,17 +231,17 @@ class TcpHostTest {
                 .contains("Successfully created");
         assertThat(good("--context copy node ls -q").out()).isEqualTo("manager1\n");
         assertThat(run("--host " + host + " node ls").err())
-                .startsWith(host + " needs a client certificate: name its file with --certificate or"
+                .startsWith(host + " requires a client certificate: specify its file with --certificate or"
                         + " $STACKCTL_CERTIFICATE");
         assertThat(run("--host unix:///manager.sock swarm client create ci -o " + file)
                         .err())
-                .contains("is there already");
+                .contains("already exists");
         assertThat(run("--host unix:///manager.sock swarm client create a/b -o " + folder.resolve("x"))
                         .err())
                 .startsWith("client name \"a/b\" is invalid");
         assertThat(run("--host unix:///manager.sock swarm client create c --valid 999d -o " + folder.resolve("x"))
                         .err())
-                .startsWith("a client certificate holds for 5 minutes at least and 366 days at most");
+                .startsWith("the lifetime of a client certificate must be between 5 minutes and 366 days");
         assertThat(folder.resolve("x")).doesNotExist();
     }
 
@@ -268,7 +268,7 @@ class TcpHostTest {
         assertThat(run("--host tcp://127.0.0.1:" + port.port() + " --certificate " + copy + " node ls")
                         .err())
                 .startsWith("Permission denied: client certificate ")
-                .contains(" was revoked; an operator makes another with: stackctl swarm client create");
+                .contains(" was revoked; an operator can create a new certificate with: stackctl swarm client create");
     }
 
     @Test
@@ -280,7 +280,7 @@ class TcpHostTest {
         var run = run("--host tcp://127.0.0.1:" + port.port() + " --certificate " + file + " node ls");
         assertThat(run.err())
                 .startsWith("the client certificate " + file + " expired at ")
-                .contains("the clock of this");
+                .contains("this host's clock reads");
         assertThat(run("context create old --host tcp://127.0.0.1 --certificate " + file)
                         .err())
                 .startsWith("the client certificate " + file + " expired at ");
@@ -297,11 +297,11 @@ class TcpHostTest {
         int gone = FreePorts.next();
         good("context update prod --host tcp://127.0.0.1:" + gone);
         assertThat(run("--context prod ls").err())
-                .startsWith("cannot connect to tcp://127.0.0.1:" + gone + ": connection refused. Is this a manager");
+                .startsWith("cannot connect to tcp://127.0.0.1:" + gone + ": connection refused. Check that the node is a manager");
         try (var other = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> answerInPlainText(other));
             good("context update prod --host tcp://127.0.0.1:" + other.getLocalPort());
-            assertThat(run("--context prod ls").err()).startsWith("what listens there does not speak TLS");
+            assertThat(run("--context prod ls").err()).startsWith("the server does not speak TLS");
         }
         var stranger = Authority.create(Instant.now());
         var request = SigningRequest.create();
@@ -311,7 +311,7 @@ class TcpHostTest {
         try (var theirs = open(NodeCredentials.of(request.certified(chain), foreign))) {
             good("context update prod --host tcp://127.0.0.1:" + theirs.port());
             assertThat(run("--context prod ls").err())
-                    .startsWith("tcp://127.0.0.1:" + theirs.port() + " is not of the swarm cluster-1");
+                    .startsWith("tcp://127.0.0.1:" + theirs.port() + " does not belong to swarm cluster-1");
         }
     }
 
@@ -342,8 +342,8 @@ class TcpHostTest {
                 Authority.of(rotating.rotated(rotating.rotation().get(), "", now.workerSecret(), now.managerSecret()))
                         .orElseThrow()));
         assertThat(run("--context prod node ls").err())
-                .startsWith("tcp://127.0.0.1:" + port.port() + " is not believed")
-                .contains("When the root of the swarm was rotated since, make another client certificate");
+                .startsWith("tcp://127.0.0.1:" + port.port() + " is not trusted")
+                .contains("If the swarm's root certificate was rotated, create a new client certificate");
     }
 
     /** It was made once, and its first telling was lost with the answer. */

@@ -89,7 +89,7 @@ class EncryptedNetworkTest {
         assertThat(on("n0") + on("n1")).isEqualTo(2);
         assertThat(on("n2")).isZero();
         assertThat(world.tasks().stream().flatMap(task -> task.waiting().stream()))
-                .containsExactly("encrypted network of other nodes, but no WireGuard on 1 node");
+                .containsExactly("missing WireGuard for an encrypted network on 1 node");
     }
 
     @Test

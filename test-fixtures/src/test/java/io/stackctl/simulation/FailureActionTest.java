@@ -54,7 +54,7 @@ class FailureActionTest {
         assertThat(progress())
                 .isInstanceOfSatisfying(
                         Progress.Paused.class,
-                        paused -> assertThat(paused.why()).startsWith("4 tasks do not come up"));
+                        paused -> assertThat(paused.why()).startsWith("4 tasks failed to start"));
     }
 
     @Test
@@ -80,7 +80,7 @@ class FailureActionTest {
         assertThat(progress())
                 .isInstanceOfSatisfying(
                         Progress.Paused.class,
-                        paused -> assertThat(paused.why()).startsWith("4 tasks do not come up"));
+                        paused -> assertThat(paused.why()).startsWith("4 tasks failed to start"));
         assertThat(current().result()).isEqualTo(StackRevision.Result.PAUSED);
     }
 

@@ -113,7 +113,7 @@ class LeaseTest {
                 .singleElement()
                 .asString()
                 .isEqualTo("task " + task.task() + " may still run on node "
-                        + agentOf(task).node() + ", until its lease is over");
+                        + agentOf(task).node() + " until its lease expires");
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** No two processes of a slot with a lease, wherever they are: also on nodes that were lost, or removed. */
 final class LeasedOnce implements Invariant {
-    private static final String WAITS = "until its lease is over";
+    private static final String WAITS = "until its lease expires";
 
     @Override
     public void beforeStart(World world, NodeId node, TaskKey key) {

@@ -66,7 +66,7 @@ class PeriodicTest {
         assertThat(progress())
                 .isInstanceOfSatisfying(
                         Progress.Paused.class,
-                        paused -> assertThat(paused.why()).startsWith("2 tasks do not come up"));
+                        paused -> assertThat(paused.why()).startsWith("2 tasks failed to start"));
         assertThat(staying()).hasSize(REPLICAS).allMatch(Task::alive);
     }
 

@@ -89,7 +89,7 @@ class PreDeployTest {
                 .isInstanceOfSatisfying(
                         Verdict.RolledBack.class,
                         back -> assertThat(back.why())
-                                .contains("revision 2 failed: service demo_web-pre-deploy: 1 task does not come up"));
+                                .contains("revision 2 failed: service demo_web-pre-deploy: 1 task failed to start"));
         assertThat(tasks("demo_web-pre-deploy")).as("it stays for its output").hasSize(1);
 
         assertThat(requests.release(List.of(web("good:1", 2), mail("good:3")))).isEmpty();

@@ -230,9 +230,9 @@ class ReleaseTest {
         steps.deploy("web good:1 replicas=1 reserves pre-deploy=good");
 
         assertThat(steps.refused(deploy(file("a", "web good:2 replicas=1 reserves pre-deploy=good"), 0)))
-                .contains("a_web-pre-deploy", "beside the running tasks of a_web");
+                .contains("a_web-pre-deploy", "alongside the running tasks of a_web");
         assertThat(steps.refused(new OperatorCommand.Run("a", "web", "batch")))
-                .contains("beside the running tasks of a_web");
+                .contains("alongside the running tasks of a_web");
     }
 
     @Test

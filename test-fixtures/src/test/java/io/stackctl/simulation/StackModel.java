@@ -32,7 +32,7 @@ final class StackModel implements Invariant {
     static final String RUN = "-run-";
 
     private static final Pattern FAILED = Pattern.compile("revision (\\d+) failed");
-    private static final Pattern BACK_ON = Pattern.compile("back on revision (\\d+)|revision (\\d+) was not touched");
+    private static final Pattern BACK_ON = Pattern.compile("rolled back to revision (\\d+)|revision (\\d+) was left unchanged");
 
     /** {@code deploy}: the command whose file must run after exit code 0; empty for a rollback. */
     private record Wait(Expectation expected, Optional<OperatorCommand.Deploy> deploy) {}
@@ -98,7 +98,7 @@ final class StackModel implements Invariant {
     }
 
     void refused(String why) {
-        if (why.contains("cannot change") && why.contains("in use by")) {
+        if (why.contains("cannot be changed") && why.contains("in use by")) {
             boolean used = world.state
                     .services()
                     .values()

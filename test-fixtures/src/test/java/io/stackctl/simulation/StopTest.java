@@ -70,7 +70,7 @@ class StopTest {
                 .isInstanceOfSatisfying(
                         Progress.Paused.class,
                         paused -> assertThat(paused.why())
-                                .isEqualTo("update paused with its service, which was stopped"));
+                                .isEqualTo("update paused because the service was stopped"));
         assertThat(result()).isEqualTo(StackRevision.Result.PAUSED);
 
         operate(Operation.START);

@@ -151,6 +151,6 @@ class CodecRoundTripTest {
         var bytes = TransactionCodec.toBytes(RandomRecords.full(new Random(3)).next(Transaction.class));
         assertThatThrownBy(() -> TransactionCodec.fromBytes(Arrays.copyOf(bytes, bytes.length - 1)))
                 .isInstanceOf(DecodeException.class)
-                .hasMessageStartingWith("the bytes are no message of stackctl");
+                .hasMessageStartingWith("the bytes are not a valid stackctl message");
     }
 }

@@ -73,15 +73,15 @@ class StrictDecodingTest {
     void whatARecordRefusesIsADecodeException() {
         assertRefused(task().setVersion(0), "spec versions start at 1");
         var key = task().getKey().toBuilder().setTask("");
-        assertRefused(task().setKey(key), "an id is not empty");
+        assertRefused(task().setKey(key), "an ID must not be empty");
     }
 
     @Test
     void timesHaveOneForm() {
         var odd = task().getCreatedAt().toBuilder().setNanos(1_000_000_000);
-        assertRefused(task().setCreatedAt(odd), "a time has 1000000000 nanoseconds");
+        assertRefused(task().setCreatedAt(odd), "the nanoseconds of a time are out of range: 1000000000");
         var far = task().getCreatedAt().toBuilder().setSeconds(Long.MAX_VALUE);
-        assertRefused(task().setCreatedAt(far), "a TaskMessage holds a value that cannot be");
+        assertRefused(task().setCreatedAt(far), "a TaskMessage contains an invalid value");
     }
 
     @Test

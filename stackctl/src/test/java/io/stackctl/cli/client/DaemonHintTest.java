@@ -26,11 +26,11 @@ class DaemonHintTest {
         Files.createDirectories(root.resolve("data"));
         Files.createFile(root.resolve("data/node.properties"));
         assertThat(hint().text())
-                .isEqualTo("This machine is still a member of its swarm: start its daemon with: stackctl swarm init");
+                .isEqualTo("This host is still a member of a swarm. Start its daemon with: stackctl swarm init");
 
         Files.createDirectories(root.resolve("run/systemd/system"));
         Files.createDirectories(root.resolve("etc/systemd/system"));
         Files.createFile(root.resolve("etc/systemd/system/stackd.service"));
-        assertThat(hint().text()).endsWith("start its daemon with: systemctl start stackd");
+        assertThat(hint().text()).endsWith("Start its daemon with: systemctl start stackd");
     }
 }

@@ -63,7 +63,7 @@ class SshConnectionTest {
     @Test
     void aMachineWhoseShellFindsNoToolIsToldAsSuch() {
         assertThatThrownBy(() -> SshConnection.open(shell("no-such-stackctl dial-stdio")))
-                .hasMessageContaining("finds no stackctl over there")
+                .hasMessageContaining("stackctl was not found on the remote host")
                 .hasMessageContaining("/usr/local/bin/stackctl");
     }
 

@@ -86,9 +86,8 @@ class ChecksTest {
                 .isEqualTo(
                         Finding.warn(
                                 "address pool",
-                                "10.9.0.0/16 on eth0 lies in 10.0.0.0/8",
-                                "a network of containers may take these addresses: give networks subnets that are free (ipam in the"
-                                        + " compose file); a new swarm takes another pool with swarm init --default-addr-pool"));
+                                "10.9.0.0/16 on eth0 overlaps 10.0.0.0/8",
+                                "a container network may be allocated these addresses: give networks unused subnets (ipam in the compose file); for a new swarm, choose another pool with swarm init --default-addr-pool"));
         assertThat(routes.run(List.of("10.9.7.0/24")).level()).isEqualTo(Finding.Level.WARN);
         assertThat(routes.run(List.of("172.30.0.0/16", "10.10.0.0/16")).level()).isEqualTo(Finding.Level.OK);
     }
@@ -97,7 +96,7 @@ class ChecksTest {
     void managersThatDoNotSeeEachOtherLagOrHaveAnotherTimeAreNamed() {
         var good = seen("m2", 0, 100, List.of());
         assertThat(managers(seen("m1", 0, 100, List.of(to(good))), 100)).isEmpty();
-        var late = seen("m2", 7, 90, List.of(closed("m1", "no answer within 2 s")));
+        var late = seen("m2", 7, 90, List.of(closed("m1", "no response within 2 s")));
         var asked = seen("m1", 0, 100, List.of(to(late), closed("m3", "Connection refused")));
         assertThat(managers(asked, 100))
                 .containsExactly("FAIL way m1 to m3", "FAIL way m2 to m1", "WARN clock of m2", "WARN log of m2");
@@ -147,7 +146,7 @@ class ChecksTest {
         assertThat(worker.level()).isEqualTo(Finding.Level.FAIL);
         assertThat(worker.remedy()).contains("swarm join --token").doesNotContain("leave");
         assertThat(checks.certificate(NOW.minusSeconds(1), false).remedy())
-                .startsWith("let the daemon run")
+                .startsWith("keep the daemon running")
                 .contains("Do not leave the swarm");
         write("certificates/swarm-node.pem", "nothing");
         assertThat(troubles(checks.run())).contains("FAIL certificate");
@@ -161,7 +160,7 @@ class ChecksTest {
         assertThat(found)
                 .extracting(Finding::remedy)
                 .anyMatch(remedy -> remedy.endsWith("stackctl node demote m2, then stackctl node rm m2"))
-                .anyMatch(remedy -> remedy.endsWith("take it out: stackctl node rm w1"));
+                .anyMatch(remedy -> remedy.endsWith("remove the node: stackctl node rm w1"));
         assertThat(cluster("id-m1", manager("m1", Node.State.READY), worker, worker))
                 .extracting(Finding::remedy)
                 .anyMatch(remedy -> remedy.endsWith("stackctl node rm id-w1"));

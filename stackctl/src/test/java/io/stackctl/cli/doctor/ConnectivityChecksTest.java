@@ -63,7 +63,7 @@ class ConnectivityChecksTest {
     void whereEverythingPassesThatIsSaid() {
         assertThat(found(way -> way))
                 .containsExactly(
-                        Finding.ok("packets between containers", "they pass on each of 6 ways, also large ones"));
+                        Finding.ok("packets between containers", "packets, including large ones, pass on all 6 network paths"));
     }
 
     @Test
@@ -71,12 +71,12 @@ class ConnectivityChecksTest {
         assertThat(found(way -> touches(way, "m2") ? lost(way, way.from().equals("id-m2")) : way))
                 .containsExactly(Finding.fail(
                         "packets between containers",
-                        "what m1, m3 send to UDP port 4789 of m2 does not arrive",
-                        "open it on m2 for 192.0.2.1, 192.0.2.3, in its firewall and in that of the provider"));
+                        "packets from m1, m3 to UDP port 4789 of m2 do not arrive",
+                        "open the port on m2 to 192.0.2.1, 192.0.2.3, in both the host's and the provider's firewall"));
         assertThat(found(way -> touches(way, "m3") ? lost(way, way.to().equals("id-m3")) : way))
                 .singleElement()
                 .extracting(Finding::text)
-                .isEqualTo("what m3 sends to UDP port 4789 of m1, m2 does not arrive");
+                .isEqualTo("packets from m3 to UDP port 4789 of m1, m2 do not arrive");
         assertThat(found(way -> touches(way, "m3") ? lost(way, false) : way))
                 .singleElement()
                 .extracting(Finding::text)
@@ -91,23 +91,22 @@ class ConnectivityChecksTest {
                 .singleElement()
                 .extracting(Finding::text)
                 .isEqualTo(
-                        "nothing passes between m2 and m1, m3: UDP port 4788 is closed between them, or another program"
-                                + " has it");
+                        "no traffic passes between m2 and m1, m3: UDP port 4788 is closed between them, or another program is using it");
     }
 
     @Test
     void aWayThatTakesLessThanTheInterfacesIsToldWithWhatItTakes() {
         assertThat(found(way -> touches(way, "m2")
                         ? new NetworkPath(
-                                way.from(), way.to(), "", true, true, true, 1450, 1350, "no data passes", false)
+                                way.from(), way.to(), "", true, true, true, 1450, 1350, "the data transfer timed out", false)
                         : way))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.text())
                             .isEqualTo(
-                                    "between m2 and m1, m3 those of more than 1350 bytes are lost, and connections hang");
+                                    "packets larger than 1350 bytes are lost between m2 and m1, m3, so connections hang");
                     assertThat(finding.remedy())
-                            .contains("takes only 1400 bytes")
+                            .contains("the path MTU is only 1400 bytes")
                             .contains("com.docker.network.driver.mtu: \"1350\"");
                 });
     }
@@ -116,11 +115,11 @@ class ConnectivityChecksTest {
     void tcpThatHangsWhereDatagramsPassIsToldOfTheCardThatWritesWrongChecksums() {
         assertThat(found(way -> touches(way, "m1")
                         ? new NetworkPath(
-                                way.from(), way.to(), "", true, true, true, 1450, 1450, "no data passes", false)
+                                way.from(), way.to(), "", true, true, true, 1450, 1450, "the data transfer timed out", false)
                         : way))
                 .singleElement()
                 .satisfies(finding -> {
-                    assertThat(finding.text()).startsWith("datagrams pass between m1 and m2, m3, and TCP does not");
+                    assertThat(finding.text()).startsWith("UDP works between m1 and m2, m3, but TCP does not");
                     assertThat(finding.remedy()).contains("on m1: ethtool -K");
                 });
     }
@@ -131,7 +130,7 @@ class ConnectivityChecksTest {
                         ? new NetworkPath(
                                 way.from(),
                                 way.to(),
-                                "192.0.2.1:2377 does not answer",
+                                "192.0.2.1:2377 does not respond",
                                 true,
                                 true,
                                 true,
@@ -142,7 +141,7 @@ class ConnectivityChecksTest {
                         : way))
                 .containsExactly(Finding.fail(
                         "daemon of m1",
-                        "192.0.2.1:2377 does not answer, as seen from m2, m3",
-                        "open that TCP port on m1 for the other machines of the cluster"));
+                        "192.0.2.1:2377 does not respond, as seen from m2, m3",
+                        "open that TCP port on m1 to the other nodes"));
     }
 }

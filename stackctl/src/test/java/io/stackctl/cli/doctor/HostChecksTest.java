@@ -21,7 +21,7 @@ class HostChecksTest {
                 .containsExactly(Finding.warn(
                         HostChecks.CHECK,
                         "on m1 chain input may drop",
-                        "make this the first rule of that chain: ct mark 1 accept"));
+                        "insert this as the first rule of that chain: ct mark 1 accept"));
     }
 
     @Test
@@ -30,17 +30,17 @@ class HostChecksTest {
         assertThat(HostChecks.of(List.of(host), 1))
                 .containsExactly(Finding.warn(
                         HostChecks.CHECK,
-                        "on m1 connections stay with tasks that have left: refused",
-                        "run there: modprobe nf_conntrack_netlink"));
+                        "on m1, connections cannot be moved away from tasks that have left the load balancer: refused",
+                        "run on that node: modprobe nf_conntrack_netlink"));
     }
 
     @Test
     void theSettingOfAKernelWithoutTimeoutsIsNamedUntilItIsMade() {
         assertThat(found(List.of(), Optional.of(Duration.ofMinutes(1))))
                 .extracting(Finding::remedy)
-                .containsExactly("run there: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait=43200");
+                .containsExactly("run on that node: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait=43200");
         assertThat(found(List.of(), Optional.of(Duration.ofHours(12))))
                 .containsExactly(
-                        Finding.ok(HostChecks.CHECK, "1 of 2 nodes have looked, and found nothing in the way"));
+                        Finding.ok(HostChecks.CHECK, "1 of 2 nodes checked; no port conflicts or blocking rules found"));
     }
 }

@@ -56,16 +56,15 @@ class Ipv6ChecksTest {
     void eachMachineWithoutIsNamedWithTheReason() {
         var nodes = List.of(
                 node("m1", Optional.of(PATH.withIpv6(Optional.empty()))),
-                node("m2", Optional.of(PATH.withIpv6(Optional.of("its kernel has no IPv6")))),
+                node("m2", Optional.of(PATH.withIpv6(Optional.of("the kernel does not support IPv6")))),
                 node("m3", Optional.of(PATH)),
                 node("m4", Optional.empty()));
         assertThat(Ipv6Checks.of(nodes, List.of(network("shop", "fd00:7::/64"), network("plain", ""))))
                 .extracting(Finding::text)
                 .containsExactly(
-                        "containers on m2 have no IPv6 address on shop: its kernel has no IPv6",
-                        "containers on m3 have no IPv6 address on shop: its daemon is of an older version",
-                        "containers on m4 have no IPv6 address on shop: the machine has no part in networks over several"
-                                + " nodes");
+                        "containers on m2 have no IPv6 address on shop: the kernel does not support IPv6",
+                        "containers on m3 have no IPv6 address on shop: its daemon is an older version",
+                        "containers on m4 have no IPv6 address on shop: the node does not take part in multi-node overlay networks");
         assertThat(Ipv6Checks.of(nodes.subList(0, 1), List.of(network("shop", "fd00:7::/64"))))
                 .extracting(Finding::level)
                 .containsExactly(Finding.Level.OK);

@@ -64,8 +64,8 @@ class OverlapChecksTest {
         assertThat(found)
                 .extracting(finding -> finding.level() + " " + finding.text())
                 .containsExactly(
-                        "FAIL network front (10.0.3.0/24) has the address 10.0.3.7 of m1",
-                        "WARN back, front have addresses of 10.0.0.0/16, which m1, m2 have a route to");
+                        "FAIL network front (10.0.3.0/24) contains the address 10.0.3.7 of m1",
+                        "WARN back, front overlap 10.0.0.0/16, to which m1, m2 have a route");
         assertThat(found).noneMatch(finding -> finding.remedy().isEmpty());
     }
 

@@ -25,7 +25,7 @@ final class UnpackerTest {
     @Test
     void writesNothingThroughALinkThatComesFirst(@TempDir Path folder) throws IOException {
         var elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
-        refuses(folder, "through a link", link("data", elsewhere), new TarArchiveEntry("data/file"));
+        refuses(folder, "through a symbolic link", link("data", elsewhere), new TarArchiveEntry("data/file"));
         assertFalse(Files.exists(elsewhere.resolve("file")));
     }
 
@@ -34,7 +34,7 @@ final class UnpackerTest {
         var elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
         refuses(
                 folder,
-                "through a link",
+                "through a symbolic link",
                 new TarArchiveEntry("data/"),
                 link("data/link", elsewhere),
                 new TarArchiveEntry("data/link/file"));
@@ -45,7 +45,7 @@ final class UnpackerTest {
     void writesNothingBesideTheTarget(@TempDir Path folder) throws IOException {
         refuses(
                 folder,
-                "outside of what was asked for",
+                "outside the requested path",
                 new TarArchiveEntry("data/"),
                 new TarArchiveEntry("data/../file"));
         assertFalse(Files.exists(folder.resolve("file")));

@@ -252,27 +252,27 @@ class ServiceFlagsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --replicas          | -1            | it is a whole number, 0 or more
-            --update-delay      | soon          | write a time such as 10s or 1m30s
-            --update-order      | random        | it is one of stop-first, start-first
-            --rollback-failure-action | rollback | it is one of pause, continue
-            --update-max-failure-ratio | 1.5    | it is a number from 0 to 1, such as 0.25
+            --replicas          | -1            | expected a whole number, 0 or more
+            --update-delay      | soon          | expected a duration such as 10s or 1m30s
+            --update-order      | random        | must be one of stop-first, start-first
+            --rollback-failure-action | rollback | must be one of pause, continue
+            --update-max-failure-ratio | 1.5    | expected a number from 0 to 1, such as 0.25
             --limit-memory      | 1m            | must be at least 4MiB
             --limit-cpu         | 0.0005        | must be at least 0.001
-            --constraint        | zone          | constraint expected one operator from ==, !=; write one such as node.labels.zone==a
-            --placement-pref    | zone=a        | unsupported placement preference (only spread is supported): write spread=node.labels.zone
+            --constraint        | zone          | constraint expected one operator from ==, !=; expected a constraint such as node.labels.zone==a
+            --placement-pref    | zone=a        | unsupported placement preference (only spread is supported): expected a value such as spread=node.labels.zone
             --mount             | source=a      | target is required
             --mount             | type=bind,source=a,target=/a | invalid bind mount source, must be an absolute path: a
-            --mount             | target=/a,size=1 | unexpected key 'size'; there are type, source
-            --publish           | 9999999       | '9999999' is no port between 0 and 65535; write [published:]target[/protocol]
+            --mount             | target=/a,size=1 | unexpected key 'size'; valid keys are type, source
+            --publish           | 9999999       | '9999999' is not a port between 0 and 65535; expected [published:]target[/protocol]
             --publish           | published=80  | missing mandatory field 'target'
             --secret            | target=/a     | source is required
-            --secret            | source=a,mode=9 | invalid mode specified: write it in octal, such as 0440
-            --host              | db            | bad format for add-host: write name:address
-            --env               | =x            | invalid environment variable: write NAME=value
-            --ulimit            | nofile=9:5    | the soft limit must not be above the hard one
-            --health-interval   | 1us           | it is 0 or at least 1ms
-            --endpoint-mode     | none          | it is one of vip, dnsrr
+            --secret            | source=a,mode=9 | invalid mode specified: expected an octal number, such as 0440
+            --host              | db            | bad format for add-host: expected name:address
+            --env               | =x            | invalid environment variable: expected NAME=value
+            --ulimit            | nofile=9:5    | the soft limit must not exceed the hard limit
+            --health-interval   | 1us           | must be 0 or at least 1ms
+            --endpoint-mode     | none          | must be one of vip, dnsrr
             --credential-spec   | file://x      | credential specs are for Windows nodes, which are not supported
             """)
     void aBadValueIsRefusedWithTheNameOfItsFlagAndTheRemedy(String flag, String value, String remedy) {

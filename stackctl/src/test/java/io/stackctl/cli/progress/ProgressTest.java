@@ -120,7 +120,7 @@ class ProgressTest {
 
     @Test
     void aTaskThatRunsWithSomethingWrongSaysSo() {
-        var wrong = "nothing in its container listens on port 80";
+        var wrong = "nothing in the container is listening on port 80";
         var status = status(
                 101,
                 StackPhase.SETTLED,

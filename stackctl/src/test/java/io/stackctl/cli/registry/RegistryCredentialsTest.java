@@ -120,7 +120,7 @@ class RegistryCredentialsTest {
         helper("test", "echo credentials not found in native keychain; exit 1");
         assertThat(logins(APP)).isEmpty();
         assertThat(told.toString(StandardCharsets.UTF_8))
-                .contains("no login is known for private.example:5000; docker login makes one");
+                .contains("no credentials found for private.example:5000; run docker login first");
     }
 
     @Test

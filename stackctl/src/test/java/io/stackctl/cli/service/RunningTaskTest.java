@@ -53,12 +53,12 @@ class RunningTaskTest {
     @Test
     void theBeginningOfAnIdHasToMeanOneTask() throws CommandException {
         assertThat(found("demo_web9")).isEqualTo("demo_web9xyz");
-        assertThatThrownBy(() -> found("demo_we")).hasMessageContaining("several tasks begin with demo_we");
+        assertThatThrownBy(() -> found("demo_we")).hasMessageContaining("several task IDs start with demo_we");
     }
 
     @Test
     void aServiceWhereNothingRunsIsNotCalledUnknown() {
-        assertThatThrownBy(() -> found("demo_idle")).hasMessageStartingWith("no container of demo_idle runs now");
+        assertThatThrownBy(() -> found("demo_idle")).hasMessageStartingWith("demo_idle has no running container");
         assertThatThrownBy(() -> found("demo_idel")).hasMessageContaining("did you mean demo_idle?");
     }
 

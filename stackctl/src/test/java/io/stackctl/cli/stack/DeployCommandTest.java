@@ -171,7 +171,7 @@ class DeployCommandTest {
         var run = deploy();
         assertThat(run.err().lines())
                 .containsExactly(
-                        "no node of the cluster can run service \"demo_web\"",
+                        "no node in the cluster can run service \"demo_web\"",
                         "  node-a: needs 4 GiB, has 2 GiB",
                         "  node-b: drained");
         assertThat(run.code()).isEqualTo(6);

@@ -28,7 +28,7 @@ class DaemonLogTest {
     @Test
     void theDaemonsOwnWordIsTheCauseAndNotOneOfAnEarlierStart() throws IOException {
         assertThat(cause("stackd: old\n", TRACE + "stackd: cannot listen on /run/x: in use\n"))
-                .startsWith(": cannot listen on /run/x: in use (the whole log is ")
+                .startsWith(": cannot listen on /run/x: in use (full log: ")
                 .doesNotContain("\n", "old");
     }
 

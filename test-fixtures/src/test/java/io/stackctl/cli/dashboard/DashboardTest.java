@@ -127,7 +127,7 @@ class DashboardTest {
         assertThat(ask("GET", own("history?stack=demo")))
                 .contains("~ service web")
                 .contains("app:1 -> app:2")
-                .contains("the oldest that is kept");
+                .contains("oldest retained revision");
     }
 
     @Test

@@ -49,7 +49,7 @@ class DrainWaitTest {
         assertThat(created.code()).as(created.err()).isZero();
         var drained = run("node update --availability drain --wait --timeout 1s " + node());
         assertThat(drained.code()).as(drained.err()).isEqualTo(5);
-        assertThat(drained.err()).contains("timeout after 1s: " + node() + " still runs web (2); the cluster goes on");
+        assertThat(drained.err()).contains("timeout after 1s: " + node() + " is still running web (2); the cluster continues");
     }
 
     @Test
@@ -59,20 +59,20 @@ class DrainWaitTest {
         cluster.loseNode();
         var drained = run("node update --availability drain --wait " + node());
         assertThat(drained.code()).as(drained.err()).isZero();
-        assertThat(drained.err()).contains("is down and not waited for", "web (2)");
+        assertThat(drained.err()).contains("is down, so stackctl is not waiting for it", "web (2)");
     }
 
     @Test
     void onlyADrainIsWaitedFor() {
         var paused = run("node update --availability pause --wait self");
         assertThat(paused.code()).isEqualTo(1);
-        assertThat(paused.err()).contains("--wait goes with --availability drain");
+        assertThat(paused.err()).contains("--wait requires --availability drain");
     }
 
     @Test
     void aTimeToWaitWithoutAWaitIsRefused() {
         var drained = run("node update --availability drain --timeout 1s self");
         assertThat(drained.code()).isEqualTo(1);
-        assertThat(drained.err()).contains("--timeout goes with --wait");
+        assertThat(drained.err()).contains("--timeout requires --wait");
     }
 }
