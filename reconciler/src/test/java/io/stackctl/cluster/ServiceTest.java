@@ -14,7 +14,7 @@ class ServiceTest {
     private static final SpecVersion GOOD = SpecVersion.FIRST;
     private static final SpecVersion LIVE = GOOD.next();
 
-    /** Where the service stood when the next spec came, and where a rollback of that one goes. */
+    /** The service's progress when the next spec arrives, and the version that a rollback of that spec restores. */
     record Case(String name, Progress progress, Optional<SpecVersion> previous, SpecVersion goesBackTo) {
         @Override
         public String toString() {

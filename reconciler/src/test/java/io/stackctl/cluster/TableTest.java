@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TableTest {
     private static final int ROWS = 300;
 
-    /** What {@link Table#forEachChange} tells, done to the table that it is asked of. */
+    /** Applies the changes that {@link Table#forEachChange} reports to {@code from}. */
     private static Table<Integer, Integer> changed(Table<Integer, Integer> from, Table<Integer, Integer> to) {
         var put = new ArrayList<Integer>();
         var removed = new ArrayList<Integer>();

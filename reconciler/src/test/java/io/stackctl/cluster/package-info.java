@@ -1,4 +1,4 @@
-/** Rules that the records of the state follow on their own. */
+/** Tests of the individual cluster state records. */
 @NullMarked
 package io.stackctl.cluster;
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What people are told of a transaction. */
+/** Tests the events that a transaction produces. */
 class ClusterEventsTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 

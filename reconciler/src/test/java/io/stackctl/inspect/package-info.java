@@ -1,4 +1,4 @@
-/** What nodes are told, from small states. */
+/** Tests of the objects that {@code inspect} prints. */
 @NullMarked
 package io.stackctl.inspect;
 

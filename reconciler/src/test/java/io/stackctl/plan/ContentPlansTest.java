@@ -7,7 +7,7 @@ import io.stackctl.spec.Immutable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Secrets and configs outside of stacks, and what keeps them from being removed. */
+/** Tests creating and removing standalone secrets and configs. */
 class ContentPlansTest {
     private final Deploys deploys = new Deploys("node-a");
 
@@ -26,7 +26,8 @@ class ContentPlansTest {
         assertThat(refusal(create("demo_token")))
                 .isEqualTo("secret demo_token already exists and belongs to stack \"demo\"");
         assertThat(refusal(remove("demo_token")))
-                .isEqualTo("secret 'demo_token' belongs to stack \"demo\" and is needed by its revision 1; it is removed together with the stack");
+                .isEqualTo(
+                        "secret 'demo_token' belongs to stack \"demo\" and is needed by its revision 1; it is removed together with the stack");
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The range by which nodes reach each other is nobody else's. */
+/** Checks that the node-to-node address range overlaps nothing else. */
 class DataPathCheckTest {
     private final Deploys deploys = new Deploys("node-a");
 
@@ -56,6 +56,7 @@ class DataPathCheckTest {
                 .isInstanceOfSatisfying(
                         NetworkPlans.Outcome.Refused.class,
                         refused -> assertThat(refused.why().sentence())
-                                .contains("subnet 198.19.4.0/24 overlaps 198.19.0.0/16, which nodes use for the routing mesh"));
+                                .contains(
+                                        "subnet 198.19.4.0/24 overlaps 198.19.0.0/16, which nodes use for the routing mesh"));
     }
 }

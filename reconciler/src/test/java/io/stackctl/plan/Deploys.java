@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A cluster to deploy to, on which whatever is deployed runs at once. */
+/** A cluster state to deploy to, in which tasks start instantly. */
 public final class Deploys {
     static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
     static final DeployOptions PLAIN = new DeployOptions(false, false);
@@ -121,7 +121,7 @@ public final class Deploys {
         state = ((Applied.Ok) state.apply(transaction)).state();
     }
 
-    /** All rollouts end well: each service has its tasks, on the nodes in turn, and every revision is settled. */
+    /** Completes all rollouts: places each service's tasks round-robin and marks every revision as settled. */
     public void settle() {
         var nodes = state.nodes().keys().toList();
         for (var service :
@@ -164,7 +164,7 @@ public final class Deploys {
                 Optional.empty());
     }
 
-    /** Every content that the spec names, made up. */
+    /** Returns dummy content for every secret and config in the spec. */
     static Contents contents(StackSpec spec) {
         var all = new TreeMap<Contents.Key, Bytes>();
         spec.secrets()

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The port by which nodes exchange the packets of encrypted networks is no service's. */
+/** Checks that no service can publish the WireGuard port that encrypted networks use. */
 class EncryptedPortTest {
     private static final String TAKEN =
             "UDP port 4788 is published by service shop_game, but nodes need it for encrypted networks: publish a different port, or change the nodes' port with \"stackctl swarm update --wireguard-port\"";

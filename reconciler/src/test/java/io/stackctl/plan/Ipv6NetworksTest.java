@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a deploy makes of a network that is to have IPv6 addresses. */
+/** Tests deploying networks with IPv6 enabled. */
 class Ipv6NetworksTest {
     private static final int BEFORE = 4;
     private static final int SINCE = 5;
@@ -102,7 +102,8 @@ class Ipv6NetworksTest {
         format(SINCE);
         deploys.deploy(stack(network("demo_default", "fd00:1:2:3::/64")));
         assertThat(refused("fd00:1:2:4::/112"))
-                .isEqualTo("network \"other\": subnet fd00:1:2:4::/112 is too small: each container's IPv6 address ends with its IPv4 address, so use a prefix length of 96 or less, such as fd00:1:2:4::/64");
+                .isEqualTo(
+                        "network \"other\": subnet fd00:1:2:4::/112 is too small: each container's IPv6 address ends with its IPv4 address, so use a prefix length of 96 or less, such as fd00:1:2:4::/64");
         assertThat(refused("fe80::/64"))
                 .isEqualTo(
                         "network \"other\": subnet fe80::/64 cannot be used for a network: use a subnet of fd00::/8, or a global range assigned to you");

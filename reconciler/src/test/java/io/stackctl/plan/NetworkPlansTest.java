@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Networks outside of stacks, the addresses they may have, and what keeps them from being removed. */
+/** Tests creating and removing standalone networks, and the validation of their addresses. */
 class NetworkPlansTest {
     private final Deploys deploys = new Deploys("node-a");
 
@@ -53,7 +53,8 @@ class NetworkPlansTest {
         made(network("front", "10.70.0.0/24", "", ""));
 
         assertThat(refused(network("back", "10.70.0.128/25", "", "")))
-                .isEqualTo("network \"back\": subnet 10.70.0.128/25 overlaps network \"front\" (10.70.0.0/24); choose a different subnet, or omit it to have one allocated");
+                .isEqualTo(
+                        "network \"back\": subnet 10.70.0.128/25 overlaps network \"front\" (10.70.0.0/24); choose a different subnet, or omit it to have one allocated");
         assertThat(refused(network("back", "10.0.0.0/24", "", "")))
                 .startsWith("network \"back\": subnet 10.0.0.0/24 contains the address of node node-a (10.0.0.1)");
     }
@@ -93,7 +94,8 @@ class NetworkPlansTest {
                 .isEqualTo(
                         "network \"a\": com.docker.network.driver.mtu is \"large\": specify a number from 68 to 65535, or omit the option to have the MTU chosen automatically");
         assertThat(NetworkPlans.warnings(deploys.state(), sized("a", "1450")))
-                .containsExactly("network a: an MTU of 1450 (com.docker.network.driver.mtu) is too large for traffic between nodes: the network interface of node node-b allows at most 1350");
+                .containsExactly(
+                        "network a: an MTU of 1450 (com.docker.network.driver.mtu) is too large for traffic between nodes: the network interface of node node-b allows at most 1350");
         assertThat(NetworkPlans.warnings(deploys.state(), sized("a", "1350"))).isEmpty();
         assertThat(made(sized("a", "1350")).spec().driverOptions()).containsValue("1350");
     }
@@ -104,15 +106,18 @@ class NetworkPlansTest {
         assertThat(NetworkPlans.warnings(deploys.state(), secret)).isEmpty();
 
         deploys.change(new Change.PutNode(Deploys.node("node-b")));
-        assertThat(refused(secret)).startsWith("network \"a\": not every manager supports the option \"encrypted\" yet");
+        assertThat(refused(secret))
+                .startsWith("network \"a\": not every manager supports the option \"encrypted\" yet");
         deploys.change(new Change.PutSettings(deploys.state().settings().withFormat(4)));
         assertThat(NetworkPlans.warnings(deploys.state(), secret))
-                .containsExactly("network a is encrypted, but no node has WireGuard: all of its tasks are scheduled on one node");
+                .containsExactly(
+                        "network a is encrypted, but no node has WireGuard: all of its tasks are scheduled on one node");
         var able = deploys.state().nodes().values().findFirst().orElseThrow();
         var path = new DataPath("", 1500).withWireguardKey("key");
         deploys.change(new Change.PutNode(able.with(able.description().with(Optional.of(path)), Deploys.NOW)));
         assertThat(NetworkPlans.warnings(deploys.state(), secret))
-                .containsExactly("network a is encrypted: node-b has no WireGuard and cannot run new tasks on this network while other nodes have tasks on it");
+                .containsExactly(
+                        "network a is encrypted: node-b has no WireGuard and cannot run new tasks on this network while other nodes have tasks on it");
         assertThat(made(secret).spec().encrypted()).isTrue();
     }
 
@@ -157,7 +162,8 @@ class NetworkPlansTest {
                 .contains("the host addresses of 10.70.0.0/24 are 10.70.0.1 to 10.70.0.254");
         assertThat(refused(network("a", "10.70.0.0/24", "", "10.70.0.0/16")))
                 .contains("no matching subnet for range 10.70.0.0/16");
-        assertThat(refused(network("a", "10.70.0.0/31", "", ""))).contains("must have a prefix length between 8 and 30");
+        assertThat(refused(network("a", "10.70.0.0/31", "", "")))
+                .contains("must have a prefix length between 8 and 30");
         assertThat(refused(network("a", "127.1.0.0/24", "", ""))).contains("cannot be used for a network");
         assertThat(refused(network("a", "240.0.0.0/24", "", ""))).contains("cannot be used for a network");
     }

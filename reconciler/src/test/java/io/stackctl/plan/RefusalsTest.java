@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What stands against a deploy, in the words that the user reads. Nothing is changed then. */
+/** Tests the reasons for refusing a deploy, and their messages. */
 class RefusalsTest {
     private final Deploys deploys = new Deploys("node-a", "node-b");
 
@@ -94,8 +94,9 @@ class RefusalsTest {
                 .singleElement()
                 .satisfies(text -> assertThat(text)
                         .contains("in use by service 'demo_old'")
-                        .endsWith("that service is no longer in the compose file: deploy with --prune to remove it and give the"
-                                + " port to service \"demo_new\""));
+                        .endsWith(
+                                "that service is no longer in the compose file: deploy with --prune to remove it and give the"
+                                        + " port to service \"demo_new\""));
         assertThat(deploys.deploy(renamed, Deploys.PRUNE).isEmpty()).isFalse();
     }
 

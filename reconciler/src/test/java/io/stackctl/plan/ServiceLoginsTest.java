@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Logins to registries, from the deploy that brings them until nothing needs them. */
+/** Tests the lifecycle of registry credentials, from the deploy that supplies them until they are unused. */
 class ServiceLoginsTest {
     private static final String A = "a.example";
     private static final String B = "b.example:5000";
@@ -72,7 +72,7 @@ class ServiceLoginsTest {
         deploys.deploy(Specs.stack("demo", Specs.service("demo_other")), Deploys.PRUNE);
         logIn(A, "two");
         var old = web();
-        // It goes with its last task.
+        // The service is removed together with its last task.
         deploys.apply(List.of(new Change.RemoveService(old.id())));
 
         var back = StackRollback.plan(deploys.state(), "demo", Optional.of(1L), deploys.context());
@@ -91,7 +91,7 @@ class ServiceLoginsTest {
         collect();
         assertThat(kept().getFirst().registries()).containsOnlyKeys(A, B);
 
-        // Neither the service nor a kept revision goes back to the first registry.
+        // After these deploys, neither the service nor a retained revision refers to the first registry.
         deploy(B + "/app:2", 1);
         deploy(B + "/app:3", 1);
         collect();
@@ -111,7 +111,7 @@ class ServiceLoginsTest {
         return deploys.state().services().keys().findFirst().orElseThrow();
     }
 
-    /** The leader's ticks, until there is nothing left to do. */
+    /** Runs reconciler ticks until one produces no changes. */
     private void collect() {
         var observed = new Observed(Deploys.NOW, Deploys.NOW, Immutable.emptyMap());
         for (int tick = 0; tick < 50; tick++) {
@@ -123,7 +123,7 @@ class ServiceLoginsTest {
             }
             deploys.apply(changes);
         }
-        throw new AssertionError("it does not come to an end");
+        throw new AssertionError("the reconciler does not converge");
     }
 
     private void logIn(String registry, String login) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What deploys and changes of single services make of what was done by hand. */
+/** Tests how deploys and service updates interact with manual operations. */
 class ServiceOperationsTest {
     private final Deploys deploys = new Deploys("node-a", "node-b");
 
@@ -50,7 +50,7 @@ class ServiceOperationsTest {
                 false, false, Optional.empty(), Optional.empty(), Limits.STACK_REVISIONS, CanarySize.parse(size));
     }
 
-    /** As the reconciler leaves it when the first tasks serve. */
+    /** Pauses the update as the reconciler does once the canary tasks are serving. */
     private void canaryServes() {
         deploys.change(new Change.PutService(
                 web().with(new Progress.Paused(Progress.Direction.FORWARD, "1 of 4", Deploys.NOW, true))));

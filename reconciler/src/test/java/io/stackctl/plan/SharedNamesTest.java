@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two stacks that call a service by the same name on a network of both. */
+/** Tests two stacks that use the same service name on a shared network. */
 class SharedNamesTest {
     private final Deploys cluster = new Deploys("node-a");
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Differences of specs as users read them. */
+/** Tests how differences between specs are displayed. */
 class SpecDiffTest {
     private static final ServiceSpec WEB = Specs.service("demo_web");
 
@@ -23,7 +23,7 @@ class SpecDiffTest {
                         new Case("image", WEB, Specs.image(WEB, "image:2"), "image: image:1 -> image:2 !"),
                         new Case("a new variable", WEB, Specs.environment(WEB, "A=1"), "environment A: -> 1 !"),
                         new Case(
-                                "a variable that goes",
+                                "a removed variable",
                                 Specs.environment(WEB, "A=1", "B=2"),
                                 Specs.environment(WEB, "B=2"),
                                 "environment A: 1 -> !"),

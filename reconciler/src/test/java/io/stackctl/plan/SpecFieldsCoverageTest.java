@@ -21,8 +21,8 @@ import java.util.SortedSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * No field of a spec is forgotten in the diff: every component of every record that a service is made of, changed alone,
- * shows; and it replaces tasks exactly when the spec says so.
+ * Checks that changing any single component of a service spec shows in the diff, and that the diff reports task
+ * replacement exactly when the spec requires it.
  */
 class SpecFieldsCoverageTest {
     @Test
@@ -31,7 +31,7 @@ class SpecFieldsCoverageTest {
         var silent = new ArrayList<String>();
         for (var variant : variants(base, "")) {
             if (variant.path().equals(".name")) {
-                continue; // Two specs of one service have one name.
+                continue; // Two specs of the same service always have the same name.
             }
             var other = (ServiceSpec) variant.value();
             var diff = SpecDiff.between(base, other);
@@ -45,7 +45,7 @@ class SpecFieldsCoverageTest {
 
     private record Variant(String path, Object value) {}
 
-    /** The value with one thing changed, in every way there is, down to the leaves of records. */
+    /** Returns every variant of the value with exactly one leaf component changed. */
     private static List<Variant> variants(Object value, String path) throws ReflectiveOperationException {
         var variants = new ArrayList<Variant>();
         if (!value.getClass().isRecord() || value instanceof ContentVersion || value instanceof Ipv4Address) {
@@ -77,7 +77,7 @@ class SpecFieldsCoverageTest {
         return record.getClass().getDeclaredConstructor(types).newInstance(values);
     }
 
-    /** A value of that type; another {@code variant} gives another value. */
+    /** Returns a value of the type. Different values of {@code variant} give different results. */
     private static Object value(Type type, int variant) throws ReflectiveOperationException {
         if (type instanceof ParameterizedType generic) {
             return container(generic, variant);

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
-/** The specs of small stacks. */
+/** Builds specs for small stacks. */
 public final class Specs {
     static final Rollout ROLLOUT =
             new Rollout(1, Duration.ZERO, Duration.ofSeconds(5), 0, Rollout.OnFailure.PAUSE, Rollout.Order.STOP_FIRST);
@@ -209,7 +209,7 @@ public final class Specs {
         return copy(spec, spec.labels(), spec.update(), List.of(ports));
     }
 
-    /** {@code published} 0: the cluster chooses. */
+    /** A {@code published} port of 0 lets the cluster choose. */
     public static PortSpec port(int published, int target, PortSpec.PublishMode mode) {
         return new PortSpec(
                 target,
@@ -219,7 +219,7 @@ public final class Specs {
                 Optional.empty());
     }
 
-    /** A port whose connections wait this long for a task. */
+    /** Returns a port whose connections wait up to {@code park} for a task. */
     static PortSpec holding(int published, int target, Duration park) {
         return new PortSpec(
                 target,

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a deploy would do to a stack, and what it makes of the state. */
+/** Tests deploy plans and the cluster state that they produce. */
 class StackPlannerTest {
     private final Deploys deploys = new Deploys("node-a", "node-b");
 
@@ -254,7 +254,7 @@ class StackPlannerTest {
         assertThat(deploys.state().spec(web()).placement().imagePlatforms()).hasSize(1);
         assertThat(deploys.deploy(Specs.stack("demo", Specs.service("demo_web")))
                         .isEmpty())
-                .as("the registry does not answer")
+                .as("the registry is unreachable")
                 .isTrue();
     }
 

@@ -7,7 +7,7 @@ import io.stackctl.cluster.Stack;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Removing a stack: everything at once, nothing of others. */
+/** Checks that removing a stack removes all of its objects in one transaction, and nothing else. */
 class StackRemovalTest {
     private final Deploys deploys = new Deploys("node-a");
 

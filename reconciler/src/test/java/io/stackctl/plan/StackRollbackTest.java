@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Going back to a kept revision as a whole, and plans that were reviewed. */
+/** Tests rolling a stack back to a retained revision, and deploying reviewed plans. */
 class StackRollbackTest {
     private final Deploys deploys = new Deploys("node-a", "node-b");
 

@@ -16,7 +16,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A stack that comes as one call for each object has the history of one that comes at once. */
+/**
+ * Checks that a stack deployed with one API call per object has the same history as a stack deployed in one request.
+ */
 class StepwiseDeployTest {
     private final Deploys deploys = new Deploys("node-a");
 

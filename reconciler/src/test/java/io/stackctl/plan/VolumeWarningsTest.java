@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What a deploy cannot do about volumes it says, and nothing else. */
+/** Tests the warnings about volume problems that a deploy cannot fix. */
 class VolumeWarningsTest {
     private static final Map<String, String> NFS = Map.of("type", "nfs", "device", ":/data", "o", "addr=10.0.0.9");
 
@@ -31,7 +31,8 @@ class VolumeWarningsTest {
         assertThat(one.accepted(changed, Deploys.PLAIN).warnings())
                 .singleElement()
                 .satisfies(text -> assertThat(text)
-                        .startsWith("volume demo_data already exists on node-a with options that differ from the compose file (o, type)")
+                        .startsWith(
+                                "volume demo_data already exists on node-a with options that differ from the compose file (o, type)")
                         .contains("stackctl service rm demo_db", "docker volume rm demo_data on that node")
                         .doesNotContain("hush"));
 

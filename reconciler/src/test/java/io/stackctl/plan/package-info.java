@@ -1,4 +1,4 @@
-/** Plans of deploys and removals on states that tests build step by step. */
+/** Tests of deploy and removal plans, on cluster states built step by step. */
 @NullMarked
 package io.stackctl.plan;
 

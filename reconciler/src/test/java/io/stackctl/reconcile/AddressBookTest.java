@@ -56,7 +56,9 @@ class AddressBookTest {
         assertThat(book.next(NETWORK)).contains(address("10.9.0.3"));
     }
 
-    /** From the end on, while tasks begin at the start; they get what no node has when there is nothing else. */
+    /**
+     * Node ranges are allocated from the end of the subnet. Tasks get addresses from the start, outside those ranges.
+     */
     @Test
     void eachNodeHasAPartOfAnAttachableNetworkForItself() {
         var spec =
@@ -78,7 +80,7 @@ class AddressBookTest {
         assertThat(book.part(network)).isEmpty();
     }
 
-    /** Everything that the network gives, each held as soon as it is given. */
+    /** Allocates addresses until the network has none left. */
     private static List<String> all(Network network) {
         var book = new AddressBook();
         book.learn(ClusterState.EMPTY.with(new Change.PutNetwork(network)), List.of(network.id()));

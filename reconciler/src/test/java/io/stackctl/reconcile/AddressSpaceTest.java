@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Networks take no addresses that others have, be they networks or machines. */
+/** Checks that allocated subnets avoid the addresses of other networks and of nodes. */
 class AddressSpaceTest {
     @Test
     void whatIsTakenIsToldFromItsNeighbours() {
@@ -41,7 +41,7 @@ class AddressSpaceTest {
                 .contains(subnet("10.0.3.0/24"));
     }
 
-    /** A company's route to all that is private would else leave nothing. */
+    /** Otherwise a corporate route to the whole private range would leave no subnet available. */
     @Test
     void aRouteToAWholePoolIsPassedOverAndAddressesInItAreNot() {
         assertThat(served(machine("10.0.0.9", "10.0.0.0/8"), machine("10.0.1.1", "10.0.0.0/8"))
@@ -54,10 +54,11 @@ class AddressSpaceTest {
         var machine = machine("10.0.0.9", "10.0.0.0/23", "10.0.2.0/23");
         assertThat(served(machine).subnet()).isEmpty();
         assertThat(Subnets.whyNone(state(machine), served(machine)))
-                .isEqualTo("all address pools of the cluster are in use by networks or by the addresses and routes of these nodes: n0; specify a subnet for the network");
+                .isEqualTo(
+                        "all address pools of the cluster are in use by networks or by the addresses and routes of these nodes: n0; specify a subnet for the network");
     }
 
-    /** The network, after the cluster has looked for a subnet. */
+    /** Returns the network after subnet allocation. */
     private static Network served(HostNetworks... machines) {
         var state = state(machines);
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RequestExpiryTest {
     private static final Instant BEGIN = Instant.ofEpochSecond(1_800_000_000);
 
-    /** One a second. */
+    /** Returns replies recorded one second apart. */
     private static Answers answers(int count) {
         var answers = Answers.NONE;
         for (int number = 1; number <= count; number++) {

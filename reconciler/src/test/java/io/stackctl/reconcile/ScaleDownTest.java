@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The case is Docker's own test of scaling down. */
+/** The scenario comes from Docker's scale-down test. */
 class ScaleDownTest {
     private static final List<Place> SEVEN = places(
             Tasks.task(1, "n1", Phase.RUNNING),

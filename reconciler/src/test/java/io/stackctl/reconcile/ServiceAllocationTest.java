@@ -30,7 +30,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the allocator gives to services, tick by tick. */
+/** Tests the allocation of virtual IPs and transit ports to services. */
 class ServiceAllocationTest {
     private static final ServiceId SERVICE = new ServiceId("service");
 
@@ -150,7 +150,7 @@ class ServiceAllocationTest {
                         .toList());
     }
 
-    /** The only task of the first spec. */
+    /** Returns the only task of the first spec version. */
     private static Task task(String address, Phase phase) {
         return Tasks.task(1, "n1", phase).addressed(List.of(new TaskAddress(new NetworkId("back"), address(address))));
     }

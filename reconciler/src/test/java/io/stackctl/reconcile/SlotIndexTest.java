@@ -46,7 +46,7 @@ class SlotIndexTest {
         }
     }
 
-    /** Not always the youngest of its slot. */
+    /** Returns a task that is not necessarily the newest in its slot. */
     private static Task born(int number, Random random) {
         var birth = new Birth(new Revision(random.nextInt(CHANGES)), number);
         return Tasks.born(1 + random.nextInt(SLOTS), "task" + number, birth);

@@ -18,13 +18,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Tasks for tests of single rules. */
+/** Builds tasks for tests of individual rules. */
 final class Tasks {
     static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
     private Tasks() {}
 
-    /** A task of that replica in that phase; on no node if the node's name is empty. */
+    /** Returns a task for the replica. An empty node name leaves it unassigned. */
     static Task task(int replica, String node, Phase phase) {
         return new Task(
                 new TaskKey(new ServiceId("service"), new TaskId("task" + replica)),
@@ -43,7 +43,7 @@ final class Tasks {
                 Optional.empty());
     }
 
-    /** The same task, ended that way at that time, after it ran since then. */
+    /** Returns a task of replica 1 that ended in the given phase. */
     static Task ended(Phase phase, Instant at, Optional<Instant> runningSince, Attempts attempts) {
         var task = task(1, "n1", Phase.RUNNING);
         var status = new Status(
@@ -65,7 +65,7 @@ final class Tasks {
                 task.waiting());
     }
 
-    /** A task of that replica with an id of its own, made at that time in the order of the log. */
+    /** Returns a task for the replica with the given ID and position in the Raft log. */
     static Task born(int replica, String id, Birth born) {
         var task = task(replica, "n1", Phase.RUNNING);
         return new Task(

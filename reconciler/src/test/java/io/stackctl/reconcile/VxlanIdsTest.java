@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** How large the packets of a new network are. */
+/** Tests the MTU chosen for a new network. */
 class VxlanIdsTest {
     private ClusterState state = ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(4)));
 
@@ -59,7 +59,7 @@ class VxlanIdsTest {
         }
     }
 
-    /** Returns its MTU. */
+    /** Creates a network and returns its MTU. */
     private int create(String name, Map<String, String> options) {
         var spec = new NetworkSpec(
                 name, "overlay", Immutable.sorted(options), false, false, Immutable.emptyMap(), List.of());

@@ -1,4 +1,4 @@
-/** The stages' single rules as tables. What they do together is the matter of the simulation. */
+/** Tests of the individual rules of the reconciler's stages. The simulation covers their interaction. */
 @NullMarked
 package io.stackctl.reconcile;
 

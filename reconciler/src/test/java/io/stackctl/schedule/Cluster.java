@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** A cluster that tests fill and place tasks in, step by step. */
+/** A cluster that tests populate and schedule tasks in, step by step. */
 final class Cluster {
     static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
@@ -61,7 +61,7 @@ final class Cluster {
         return this;
     }
 
-    /** One whose packets nobody between the nodes may read. */
+    /** Adds an encrypted network. */
     Cluster withEncrypted(String network) {
         var spec = new NetworkSpec(
                 network,
@@ -92,12 +92,12 @@ final class Cluster {
         return NodeLoads.of(state, now);
     }
 
-    /** Onto that node, whatever the scheduler would say. */
+    /** Assigns the task to the node, bypassing the scheduler. */
     void force(Task task, Node node) {
         apply(new Change.PutTask(task.on(node.id(), now)));
     }
 
-    /** Managers want no task any more; all of them still run. */
+    /** Sets the desired state of all tasks to shutdown. They keep running. */
     void stopAll() {
         for (var task : state.tasks().values().toList()) {
             apply(new Change.PutTask(task.wanting(Desired.SHUTDOWN)));
@@ -112,7 +112,7 @@ final class Cluster {
         return new SpecKey(new ServiceId(service), new SpecVersion(version));
     }
 
-    /** A task that waits for a node. */
+    /** Adds an unassigned task. */
     Task wanted(String service, long version, Slot slot) {
         made++;
         var task = new Task(
@@ -134,7 +134,7 @@ final class Cluster {
         return task;
     }
 
-    /** So many new replicas, placed. */
+    /** Creates and schedules {@code count} replicas. */
     Placements place(String service, int count) {
         var tasks = new ArrayList<Task>();
         for (int i = 0; i < count; i++) {
@@ -143,7 +143,7 @@ final class Cluster {
         return place(tasks);
     }
 
-    /** One new replica; the node that it got. */
+    /** Schedules one new replica and returns its node. */
     String placeOne(String service) {
         return place(service, 1).nodes().values().iterator().next().value();
     }
@@ -163,14 +163,14 @@ final class Cluster {
         return placements;
     }
 
-    /** Ends every task that fits, in that phase. */
+    /** Ends every matching task in the given phase. */
     void end(Predicate<Task> which, Phase phase) {
         for (var task : state.tasks().values().filter(Task::alive).filter(which).toList()) {
             state = state.with(new Change.PutTask(task.reporting(task.status().moved(phase, now, "ended"))));
         }
     }
 
-    /** How many living tasks of the service each node has, in the order of node ids. */
+    /** Returns the number of live tasks of the service on each node, ordered by node ID. */
     List<Long> counts(String service) {
         return state.nodes().keys().map(node -> count(service, node)).toList();
     }

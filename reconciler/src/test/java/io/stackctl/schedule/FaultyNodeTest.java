@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A node where one service keeps failing is avoided for that service, for a while. */
+/** Checks that the scheduler temporarily avoids a node on which a service keeps failing. */
 class FaultyNodeTest {
     private final Cluster cluster = new Cluster()
             .with(Nodes.many(2))
@@ -23,7 +23,7 @@ class FaultyNodeTest {
             .with("a", 2, Specs.plain())
             .with("b", Specs.plain());
 
-    /** Node id1 has a load, so that the empty id2 is the better one. */
+    /** Puts a task on node id1, so that the scheduler prefers the empty id2. */
     private void loadFirstNode() {
         cluster.force(cluster.wanted("a", 1, new Slot.Replica(100)), Nodes.node("id1"));
     }

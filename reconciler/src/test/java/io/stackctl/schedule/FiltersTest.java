@@ -18,9 +18,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Which nodes take a task, and the words for why the others do not. */
+/** Tests the node filters and the reasons that they give for rejecting nodes. */
 class FiltersTest {
-    /** {@code expected}: the node that the task goes to, or the reason why it waits. */
+    /** {@code expected} is the node that gets the task, or the reason why the task is pending. */
     private record Case(String name, ServiceSpec spec, List<Node> nodes, String expected) {}
 
     private static final Node ONE = Nodes.node("id1", "zone=a");

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Nodes for tests: ready, active, 4 CPUs and 8 GiB unless something else is said. */
+/** Builds nodes for tests. Defaults: ready, active, 4 CPUs and 8 GiB of memory. */
 final class Nodes {
     static final long MIB = 1024L * 1024;
 

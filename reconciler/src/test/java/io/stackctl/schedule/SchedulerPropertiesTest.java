@@ -19,7 +19,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The heaps against the plain rule: look at every node, for every task, and take the best of those that pass. */
+/** Compares the heap-based scheduler with a brute-force search for the best eligible node for each task. */
 class SchedulerPropertiesTest {
     private static final int CLUSTERS = 100;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Spreading over nodes. The numbers are those of Docker's tests. */
+/** Tests spreading tasks over nodes. The numbers come from Docker's tests. */
 class SchedulerTest {
     @Test
     void aServiceSpreadsByItsOwnTasksFirstAndByTheLoadOfTheNodesSecond() {

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Specs for scheduling tests: one demand each on top of a service that asks for nothing. */
+/** Builds specs for scheduling tests. Each adds one requirement to an unconstrained service. */
 final class Specs {
     private static final Rollout ROLLOUT =
             new Rollout(1, Duration.ZERO, Duration.ofSeconds(5), 0, Rollout.OnFailure.PAUSE, Rollout.Order.STOP_FIRST);

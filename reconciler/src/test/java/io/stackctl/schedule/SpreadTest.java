@@ -8,7 +8,7 @@ import io.stackctl.spec.Resources;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Spreading over labels. */
+/** Tests spreading tasks over label values. */
 class SpreadTest {
     private static final String ZONE = "node.labels.az";
     private static final String RACK = "node.labels.rack";

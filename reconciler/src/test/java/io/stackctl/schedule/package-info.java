@@ -1,4 +1,4 @@
-/** The scheduler against Docker's own scheduling tests, and where it does better. */
+/** Scheduler tests: cases from Docker's scheduler tests, and cases where stackctl improves on it. */
 @NullMarked
 package io.stackctl.schedule;
 

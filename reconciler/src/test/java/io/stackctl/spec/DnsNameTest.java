@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which names services and networks may have. */
+/** Tests the validation of service and network names. */
 class DnsNameTest {
     @ParameterizedTest
     @ValueSource(strings = {"a", "7", "web", "demo_web", "a-b", "a--b", "a_-_b", "A1"})
@@ -28,7 +28,9 @@ class DnsNameTest {
         assertThat(DnsName.tooLong("a".repeat(64))).isTrue();
     }
 
-    /** A pattern with a loop takes a frame of the stack for each turn: this many overflow it. */
+    /**
+     * A regular expression with a repeated group uses one stack frame per repetition, and would overflow on this input.
+     */
     @Test
     void aNameOfAnyLengthIsJudged() {
         assertThat(DnsName.valid("a-".repeat(1_000_000) + "a")).isFalse();

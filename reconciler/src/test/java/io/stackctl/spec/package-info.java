@@ -1,4 +1,4 @@
-/** Rules of single values, as tables. */
+/** Table-driven tests of individual spec values. */
 @NullMarked
 package io.stackctl.spec;
 

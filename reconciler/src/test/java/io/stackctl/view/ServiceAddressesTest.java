@@ -46,7 +46,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What nodes are told of the services' own addresses. */
+/** Tests virtual IPs in the desired node state. */
 class ServiceAddressesTest {
     private static final NetworkId BACK = new NetworkId("back");
     private static final NodeId NODE = new NodeId("n1");
@@ -122,7 +122,10 @@ class ServiceAddressesTest {
         assertThat(served(switched)).startsWith("[10.9.0.100=");
     }
 
-    /** Of what a node tells, only containers count whose addresses its engine may give: any other may be a task's. */
+    /**
+     * A container reported by a node counts only if its address is in that node's range. Any other address may belong
+     * to a task.
+     */
     @Test
     void aContainerThatIsNoTaskIsFoundByItsNameButTakesNoneFromAService() {
         var node = start.state().nodes().get(new NodeId("n2")).orElseThrow();
@@ -148,7 +151,10 @@ class ServiceAddressesTest {
         assertThat(reached(left).get(address("10.9.0.241"))).isEmpty();
     }
 
-    /** A node that asks a task of another one for a client, by IPv6, is answered only by who knows it. */
+    /**
+     * When a node forwards a client's IPv6 connection to a task on another node, that node must know where to send the
+     * reply.
+     */
     @Test
     void nodesKnowEachOthersBridgesWhereContainersHaveIpv6Addresses() {
         var other = new NodeId("n2");
@@ -162,7 +168,7 @@ class ServiceAddressesTest {
                 network.with(Ipv6Subnet.parse("fd00:9::/64").orElseThrow())));
         assertThat(reached(joined).get(address("10.9.0.2"))).contains("192.0.2.1");
 
-        // A task gets the address that the bridge had.
+        // A task reuses the bridge's former address.
         var changes = List.<Change>of(
                 new Change.RemoveNode(other),
                 new Change.PutNetwork(network()),
@@ -173,7 +179,9 @@ class ServiceAddressesTest {
         assertThat(reached(left).contains(address("10.9.0.2"))).isTrue();
     }
 
-    /** Follows the changes, and checks that a node that is told them has the picture that is made anew. */
+    /**
+     * Applies the changes, and checks that incremental updates produce the same desired node state as a full rebuild.
+     */
     private Pictures follow(Change... changes) {
         var after = start.state().with(List.of(changes)).restoredAs(new Revision(1), Instant.EPOCH);
         var next = start.next(after, List.of(changes));

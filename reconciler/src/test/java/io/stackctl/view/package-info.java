@@ -1,4 +1,4 @@
-/** What nodes are told, from small states. */
+/** Tests of the desired node state derived from small cluster states. */
 @NullMarked
 package io.stackctl.view;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What scripts ask with {@code inspect --format} of objects that have next to nothing. */
+/** Tests {@code inspect --format} on objects whose optional fields are unset. */
 class AbsentFieldsTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -128,7 +128,7 @@ class AbsentFieldsTest {
         assertThat(run.code()).isZero();
     }
 
-    /** Names each field below the path, and goes through lists. */
+    /** Appends a template action for every field below the path, ranging over lists. */
     private static void ask(Shape.Struct shape, String path, StringBuilder template) {
         shape.fields().forEach((name, field) -> {
             var at = path + "." + name;

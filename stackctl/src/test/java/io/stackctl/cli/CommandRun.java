@@ -15,13 +15,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs a command line against a fake cluster and keeps what it printed. */
+/** Runs a command line against a fake cluster and captures its output. */
 public record CommandRun(int code, String out, String err) {
     public static CommandRun of(FakeCluster cluster, String... arguments) {
         return with(Optional.of(cluster), Map.of(), "", arguments);
     }
 
-    /** As a GitHub runner calls it. */
+    /** Runs the command as a GitHub Actions runner would. */
     static CommandRun inWorkflow(FakeCluster cluster, String... arguments) {
         return with(Optional.of(cluster), Map.of("GITHUB_ACTIONS", "true"), "", arguments);
     }
@@ -38,7 +38,7 @@ public record CommandRun(int code, String out, String err) {
         return with(Optional.empty(), variables, "", arguments);
     }
 
-    /** As {@code 2>&1}: {@code out} has all of it, in the order in which it came. */
+    /** Like {@code 2>&1}: {@code out} receives both streams, in order. */
     public static CommandRun together(FakeCluster cluster, String... arguments) {
         var both = new ByteArrayOutputStream();
         return with(Optional.of(cluster), Map.of(), "", both, both, arguments);

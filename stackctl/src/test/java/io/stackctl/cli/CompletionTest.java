@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a shell is told when somebody types half a command line. */
+/** Tests shell completion of partial command lines. */
 class CompletionTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -34,7 +34,7 @@ class CompletionTest {
                 .toArray(String[]::new);
     }
 
-    /** The words of the answer, without their meanings. */
+    /** Returns the completion candidates without their descriptions. */
     private List<String> completed(String line) {
         var run = CommandRun.of(cluster, asked(line));
         assertThat(run.code()).as(run.err()).isZero();

@@ -16,7 +16,7 @@ class ContextCommandsTest {
     @TempDir
     private Path folder = Path.of("");
 
-    /** Without a daemon: its address comes in the error. */
+    /** Runs without a daemon, so the error shows which address was selected. */
     private CommandRun run(Map<String, String> variables, String... arguments) {
         var environment = new HashMap<>(variables);
         environment.put("STACKCTL_CONFIG", folder.toString());

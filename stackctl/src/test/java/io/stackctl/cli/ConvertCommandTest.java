@@ -41,8 +41,7 @@ class ConvertCommandTest {
                 .isEqualTo(5);
         assertThat(service.at("/TaskTemplate/RestartPolicy/Condition").asString())
                 .isEqualTo("any");
-        assertThat(run.err())
-                .contains("demo_app omits privileged, shm_size", "Docker publishes it on every address");
+        assertThat(run.err()).contains("demo_app omits privileged, shm_size", "Docker publishes it on every address");
     }
 
     @Test

@@ -116,7 +116,7 @@ class DisasterCommandsTest {
         assertThat(options.getNode()).isEqualTo("node-a");
     }
 
-    /** It locks itself as soon as it runs, and nobody else has the key when no manager is left. */
+    /** The restored cluster is locked from the start, and no other manager is left to supply the key. */
     @Test
     void aRestoreOfALockedClusterShowsTheKeyThatItsNextStartNeeds() throws Exception {
         var file = Files.writeString(folder.resolve("today.backup"), "sealed");
@@ -158,8 +158,7 @@ class DisasterCommandsTest {
                     .contains("Cluster cluster-1 recovered: current node (id-node-a) is now its only manager.");
             assertThat(run.err()).contains("Removed from the cluster: node-b, node-c.");
         }
-        cluster.disaster.failure =
-                Optional.of(Status.FAILED_PRECONDITION.withDescription("the swarm has a quorum"));
+        cluster.disaster.failure = Optional.of(Status.FAILED_PRECONDITION.withDescription("the swarm has a quorum"));
         var refused = CommandRun.of(cluster, "cluster", "recover");
         assertThat(refused.code()).isEqualTo(1);
         assertThat(refused.err()).startsWith("the swarm has a quorum");

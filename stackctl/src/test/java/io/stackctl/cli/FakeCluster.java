@@ -69,9 +69,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A manager without a cluster: it answers what a test put in, over a channel within the process. */
+/** A fake manager that serves test-supplied responses over an in-process channel. */
 public final class FakeCluster implements AutoCloseable {
-    /** Statuses that calls of Deploy answer before they succeed, first first. */
+    /** Errors that Deploy calls return, in order, before one succeeds. */
     public final List<Status> deployFailures = new CopyOnWriteArrayList<>();
 
     public final List<DeployRequest> deploys = new CopyOnWriteArrayList<>();
@@ -79,13 +79,13 @@ public final class FakeCluster implements AutoCloseable {
     public final List<StackStatus> states = new CopyOnWriteArrayList<>();
     final List<ServiceState> services = new CopyOnWriteArrayList<>();
 
-    /** What is made is removed at once by somebody else. */
+    /** Simulates another client that removes each service as soon as it is created. */
     volatile boolean losesServices;
 
     final List<UpdateServiceRequest> updates = new CopyOnWriteArrayList<>();
     final List<String> removedServices = new CopyOnWriteArrayList<>();
 
-    /** What clients ask of the events; the first of them loses its manager. */
+    /** The event watch requests received. The first one fails as if its manager were lost. */
     final List<WatchEventsRequest> eventsAsked = new CopyOnWriteArrayList<>();
 
     final List<ContentSummaryMessage> contents = new CopyOnWriteArrayList<>();
@@ -102,13 +102,13 @@ public final class FakeCluster implements AutoCloseable {
     volatile PlanMessage plan = PlanMessage.getDefaultInstance();
     public volatile List<String> unplaceable = List.of();
     final List<LockStacksRequest> locks = new CopyOnWriteArrayList<>();
-    /** Who is in the way of those that want a lock, one after the other; then they get it. */
+    /** The lock holders reported, in order, before the lock is granted. */
     final List<LockHolderMessage> holders = new CopyOnWriteArrayList<>();
 
-    /** Those that came with writes. */
+    /** The lock tokens sent with write requests. */
     final List<String> tokens = new CopyOnWriteArrayList<>();
 
-    /** The last of the holders never lets go. */
+    /** Whether the last holder keeps the lock forever. */
     volatile boolean held;
 
     final FakeDisaster disaster = new FakeDisaster();

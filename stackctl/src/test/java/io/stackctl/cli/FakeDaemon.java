@@ -19,7 +19,7 @@ import io.stackctl.wire.proto.RecoverClusterRequest;
 import io.stackctl.wire.proto.RestoreClusterReply;
 import io.stackctl.wire.proto.RestoreClusterRequest;
 
-/** The daemon of this machine, as far as the fake cluster has one. */
+/** The local daemon of a {@link FakeCluster}. */
 final class FakeDaemon extends DaemonGrpc.DaemonImplBase {
     private final FakeDisaster disaster;
 

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Backups, restores and recoveries of the fake cluster. */
+/** Handles backup, restore and recovery requests for the fake cluster. */
 final class FakeDisaster {
     static final String PASSPHRASE = "correct horse battery";
 
@@ -30,9 +30,9 @@ final class FakeDisaster {
             .setConfigs(0)
             .build();
 
-    /** The pieces of the next backup. */
+    /** The chunks of the next backup. */
     volatile List<String> pieces = List.of("sealed ", "bytes");
-    /** How the next call fails. */
+    /** The error that the next call returns. */
     volatile Optional<Status> failure = Optional.empty();
 
     volatile Optional<RestoreOptionsMessage> restored = Optional.empty();

@@ -7,7 +7,7 @@ import io.stackctl.wire.proto.EventsGrpc;
 import io.stackctl.wire.proto.WatchEventsRequest;
 import java.util.List;
 
-/** Keeps who asks a {@link FakeCluster} for events; the first of them loses its manager. */
+/** Records the event watch requests of a {@link FakeCluster}. The first one fails as if its manager were lost. */
 final class FakeEvents extends EventsGrpc.EventsImplBase {
     private final List<WatchEventsRequest> asked;
 

@@ -9,7 +9,7 @@ import io.stackctl.wire.proto.OperationsGrpc;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Answers what is done by hand to the services of a {@link FakeCluster}: each is so from then on. */
+/** Records manual operations on the services of a {@link FakeCluster} and reports them as applied. */
 final class FakeOperations extends OperationsGrpc.OperationsImplBase {
     final List<OperateRequest> asked = new CopyOnWriteArrayList<>();
 

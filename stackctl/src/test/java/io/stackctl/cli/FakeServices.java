@@ -14,7 +14,7 @@ import io.stackctl.wire.proto.UpdateServiceRequest;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps the services of a {@link FakeCluster} that command lines make and change; nothing runs. */
+/** Stores the services that commands create and update in a {@link FakeCluster}. No tasks run. */
 final class FakeServices {
     private final List<ServiceState> services;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is read of a plain line is what the parser reads of it. */
+/** Checks that the fast parser and picocli read simple command lines identically. */
 class FastParserTest {
     @TempDir
     private Path folder;
@@ -25,7 +25,7 @@ class FastParserTest {
         CommandIndexWriter.main(new String[] {forms.toString()});
     }
 
-    /** The command and the options of every command, as the quick way or the parser leave them. */
+    /** The command object and global options that either parser produces. */
     private record Read(Object command, Object globals) {}
 
     private boolean isPlain(String... line) {
@@ -70,7 +70,7 @@ class FastParserTest {
                         case CommandIndexWriter.LIST -> options.add(List.of(name, "one,two", name, "-three"));
                         case CommandIndexWriter.ARGUMENT -> arguments.add("given");
                         case CommandIndexWriter.TYPE -> {
-                            // Of the command itself.
+                            // This entry describes the command itself.
                         }
                         case CommandIndexWriter.PARSER -> plain = false;
                         default -> arguments.addAll(List.of("first", "second"));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands that change whole stacks, while somebody else does. */
+/** Tests commands that change a stack while another client holds its lock. */
 class LockingCommandsTest {
     private static final LockHolderMessage ANN = LockHolderMessage.newBuilder()
             .setStack("demo")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Commands that go on for long, while the cluster changes under them. */
+/** Tests long-running commands while the cluster changes underneath them. */
 class LostConnectionsTest {
     private final FakeCluster cluster = new FakeCluster();
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What packages tell of the commands. */
+/** Tests the help files and man pages that packages ship. */
 class ManualTest {
     @TempDir
     private Path folder;

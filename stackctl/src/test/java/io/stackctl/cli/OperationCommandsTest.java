@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands that do something to services without another spec. */
+/** Tests commands that act on services without changing their specs. */
 class OperationCommandsTest {
     @TempDir
     private Path folder = Path.of("");

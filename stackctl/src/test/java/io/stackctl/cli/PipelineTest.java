@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
 
-/** What a pipeline reads beside the exit code. */
+/** Tests the output for CI pipelines: annotations, log groups and JUnit reports. */
 class PipelineTest {
     private static final String UNHEALTHY =
             "task: non-zero exit (137): dockerexec: unhealthy container: GET /health\n503 no database";

@@ -134,7 +134,8 @@ class ReadCommandsTest {
         cluster.services.set(
                 0, service("db").mounts(volume).task(before).task(serving(1)).build());
         assertThat(CommandRun.of(cluster, "ps", "demo").err())
-                .isEqualTo("WARNING: demo_db.1: previously ran on node-a; its data in volume demo_data is still on that node\n");
+                .isEqualTo(
+                        "WARNING: demo_db.1: previously ran on node-a; its data in volume demo_data is still on that node\n");
     }
 
     @Test

@@ -17,9 +17,12 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Every option of every command that may be given more than once, through the parser: each value counts. */
+/** Checks that the parser keeps every value of every repeatable option. */
 class RepeatedOptionsTest {
-    /** Options of which docker takes several. A new one that is none of ours by its name or type goes here. */
+    /**
+     * Options that Docker accepts repeatedly. Add an option here if neither its name nor its type marks it as
+     * repeatable.
+     */
     private static final Set<String> SEVERAL = Set.of(
             "--aux-address",
             "--cap-add",

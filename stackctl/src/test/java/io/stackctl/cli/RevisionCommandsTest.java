@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plans, history and rollbacks on the command line. */
+/** Tests the diff, history and rollback commands. */
 class RevisionCommandsTest {
     private static final String COMMIT = "0123456789abcdef0123456789abcdef01234567";
 

@@ -46,7 +46,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A stack named demo with services and tasks as a test needs them. Times count from {@link #START}. */
+/** Builds services and tasks for a sample stack named demo. Times are relative to {@link #START}. */
 public final class Samples {
     public static final Instant START = Instant.parse("2026-11-21T12:00:00Z");
     public static final Node NODE_A = node("node-a", Node.State.READY);
@@ -102,7 +102,7 @@ public final class Samples {
                 Optional.empty());
     }
 
-    /** Collects what a service differs in from the usual: two replicas of {@code app:1}, no health check, settled. */
+    /** Builds a service. Defaults: two replicas of {@code app:1}, no health check, settled. */
     public static final class ServiceBuilder {
         private final String name;
         private final List<Task> tasks = new ArrayList<>();
@@ -251,7 +251,7 @@ public final class Samples {
         return new ServiceBuilder(name);
     }
 
-    /** Collects what a task differs in from the usual: wanted, version 1, born with the deploy at revision 100. */
+    /** Builds a task. Defaults: desired state running, version 1, created by the deploy at revision 100. */
     public static final class TaskBuilder {
         private final Slot slot;
         private Phase phase;
@@ -359,7 +359,7 @@ public final class Samples {
         return new TaskBuilder(new Slot.OnNode(node.id()), phase).on(Optional.of(node.id()));
     }
 
-    /** Running for a while, and in the load balancers. */
+    /** Returns a task that is running and in the load balancers. */
     public static TaskBuilder serving(int number) {
         return serving(task(number, Phase.RUNNING));
     }
@@ -370,7 +370,7 @@ public final class Samples {
         return task;
     }
 
-    /** Ended with success. */
+    /** Returns a task that exited successfully. */
     public static TaskBuilder completed(int number) {
         var task = task(number, Phase.COMPLETE).desired(Desired.SHUTDOWN);
         task.exitCode = Optional.of(0);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What command lines of {@code service create} and {@code service update} store: the table {@code service-flags.txt}. */
+/** Compares the specs that {@code service create} and {@code service update} store with {@code service-flags.txt}. */
 class StoredFlagsTest {
     private static final Path FOLDER = Path.of("src", "test", "resources");
     private static final Path TABLE = FOLDER.resolve("service-flags.txt");
@@ -61,7 +61,7 @@ class StoredFlagsTest {
         assertThat(found).isEqualTo(table());
     }
 
-    /** The changes of one step, a field on a line. */
+    /** Runs one command and returns the changed fields, one per line. */
     private List<String> run(String line) {
         var words = ShellWords.split(line.replace("FILES", FOLDER.toString())).orElseThrow();
         boolean creates = words.getFirst().equals("create");
@@ -102,7 +102,7 @@ class StoredFlagsTest {
     private static void flatten(String path, Value value, SortedMap<String, String> to) {
         if (value instanceof Value.Struct(var fields, var shape)) {
             assertThat(shape.fields().keySet())
-                    .as("what templates know of " + path)
+                    .as("the template fields of " + path)
                     .containsAll(fields.keySet());
         }
         var inner = switch (value) {
@@ -133,7 +133,7 @@ class StoredFlagsTest {
                 .isGreaterThanOrEqualTo(flag.kind() == Flag.Kind.LIST ? 2 : 1);
     }
 
-    /** At most how often the flag stands in one command. */
+    /** Returns the most occurrences of the flag in a single command. */
     private static long times(Flag flag, String command, List<String> commands) {
         return commands.stream()
                 .filter(line -> line.startsWith(command))

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is wrong with a command line for roots and locks is said before a daemon is asked, or started. */
+/** Checks that invalid CA and autolock options are rejected before a daemon is contacted or started. */
 class TrustCommandsTest {
     @ParameterizedTest
     @CsvSource(
@@ -50,7 +50,8 @@ class TrustCommandsTest {
         var told = CommandRun.of(new FakeCluster(), "swarm", "update", "--advertise-addr", "192.0.2.7");
         assertThat(told.out()).isEqualTo("This node is now reachable at 192.0.2.7:2377.\n");
         var seen = CommandRun.of(new FakeCluster(), "swarm", "update", "--manager-addr", "192.0.2.1:2377");
-        assertThat(seen.out()).isEqualTo("This node is now reachable at the source address of its connections, on port 2377.\n");
+        assertThat(seen.out())
+                .isEqualTo("This node is now reachable at the source address of its connections, on port 2377.\n");
     }
 
     @Test

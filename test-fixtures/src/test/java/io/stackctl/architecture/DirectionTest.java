@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which way dependencies point: towards the specs, never back, and never in a circle. */
+/** Checks that dependencies point toward the specs and form no cycles. */
 class DirectionTest {
     @Test
     void theReconcilerKnowsNoOtherModule() {
@@ -55,7 +55,7 @@ class DirectionTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.google.protobuf..", "io.stackctl.wire.proto..")
-                .because("a message is turned into a record where it arrives")
+                .because("a protobuf message is converted to a record where it is received")
                 .check(Modules.CLASSES);
     }
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What Java 25 lets pass, later ones warn of, and some day refuse. */
+/** Checks for constructs that Java 25 accepts, but that later versions warn about and will eventually reject. */
 class LaterJavaTest {
     @Test
     void whatIsFilledByReflectionIsNotFinal() {

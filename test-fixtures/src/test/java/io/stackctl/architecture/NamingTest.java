@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClass.Predicates;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import org.junit.jupiter.api.Test;
 
-/** Names say what a class is. One that needs such an ending is two classes. */
+/** Checks that class names are descriptive. A class that needs a generic suffix should be split. */
 class NamingTest {
     private static final String GENERATED = "io.stackctl.wire.proto..";
 
@@ -18,7 +18,7 @@ class NamingTest {
                 .resideOutsideOfPackage(GENERATED)
                 .should()
                 .haveNameMatching(".*(Manager|Helper|Utils?|Impl|Processor|Info|Data|Base|Abstract)")
-                .because("the name must say what it is")
+                .because("a class name must describe the class")
                 .check(Modules.CLASSES);
     }
 
@@ -46,7 +46,7 @@ class NamingTest {
                 .haveModifier(JavaModifier.ABSTRACT)
                 .andShould()
                 .notBeInterfaces()
-                .because("behaviour is shared by calling it")
+                .because("behavior is shared by composition")
                 .check(Modules.CLASSES);
     }
 }

@@ -10,13 +10,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What other programs can call of a module, a line for each member: {@code CLASS NAME(PARAMETERS) RESULT}. */
+/** Lists a module's public API, one member per line: {@code CLASS NAME(PARAMETERS) RESULT}. */
 final class PublicMembers {
     private final SortedSet<String> lines = new TreeSet<>();
 
     private PublicMembers() {}
 
-    /** {@code classes}: folders of compiled classes, which are also on the class path. */
+    /** {@code classes} are directories of compiled classes that are also on the class path. */
     static SortedSet<String> of(Path... classes) throws IOException {
         var members = new PublicMembers();
         for (var folder : classes) {
@@ -53,7 +53,7 @@ final class PublicMembers {
         }
     }
 
-    /** Public, and so is every class around it. */
+    /** Returns whether the class and all its enclosing classes are public. */
     private static boolean isOpen(Class<?> type) {
         for (Class<?> each = type; each != null; each = each.getEnclosingClass()) {
             if (!Modifier.isPublic(each.getModifiers())) {
@@ -69,7 +69,7 @@ final class PublicMembers {
         return (type.getName() + " " + name + "(" + parameters + ") " + result).strip();
     }
 
-    /** Writes the list of the modules whose compiled classes are named. */
+    /** Prints the public members of the classes in the given directories. */
     public static void main(String[] arguments) throws IOException {
         of(Stream.of(arguments).map(Path::of).toArray(Path[]::new)).forEach(System.out::println);
     }

@@ -18,9 +18,9 @@ import java.util.Timer;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The core takes what it needs as arguments: no clock, no chance, no thread, no file, and no order that a run makes up. */
+/** Checks that the core is deterministic: no clock, randomness, threads, files or unspecified iteration order. */
 class PurityTest {
-    /** What gives another answer each time it is asked, or another order in each run: owner, then name. */
+    /** Nondeterministic methods, as owner and name. */
     private static final List<String> IMPURE = List.of(
             "java.time.Instant.now",
             "java.time.LocalDateTime.now",
@@ -78,7 +78,7 @@ class PurityTest {
                 .resideInAnyPackage(Modules.RECONCILER)
                 .should()
                 .accessTargetWhere(oneOf(IMPURE))
-                .because("time and ids are arguments, made by the proposer, and travel in the changes")
+                .because("times and IDs are arguments: the proposer generates them, and the changes carry them")
                 .check(Modules.CLASSES);
     }
 
@@ -91,7 +91,7 @@ class PurityTest {
                 .dependOnClassesThat(type(HashMap.class).or(type(HashSet.class)))
                 .orShould()
                 .accessTargetWhere(oneOf(UNORDERED))
-                .because("replicas must come to the same state; take lists, sorted maps, or io.stackctl.spec.Immutable")
+                .because("replicas must reach the same state; use lists, sorted maps or io.stackctl.spec.Immutable")
                 .check(Modules.CLASSES);
     }
 
@@ -113,11 +113,11 @@ class PurityTest {
                         .or(type(File.class)))
                 .orShould()
                 .accessTargetWhere(oneOf(IMPURE))
-                .because("the CLI hands in files and environment; tests hand in theirs")
+                .because("the caller supplies the files and the environment")
                 .check(Modules.CLASSES);
     }
 
-    /** Marker interfaces of the language itself are no input or output. */
+    /** Excludes the marker interface {@code Serializable}, which performs no I/O. */
     private static DescribedPredicate<JavaClass> inputAndOutput() {
         return DescribedPredicate.describe(
                 "input and output",

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were written against the released classes of {@code reconciler} and {@code compose-model} run with these. */
+/** Checks that {@code reconciler} and {@code compose-model} remain binary compatible with the released version. */
 class ReleasedMembersTest {
-    /** What the first release had: {@link PublicMembers} wrote it. */
+    /** The API of the first release, as listed by {@link PublicMembers}. */
     private static final Path RELEASED = Path.of("src", "test", "resources", "released-members.txt");
 
     @Test

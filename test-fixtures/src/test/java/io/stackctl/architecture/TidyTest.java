@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The text of the source tree is tidy. */
+/** Checks source hygiene. */
 class TidyTest {
 
-    /** In two halves, so that this file does not hold them itself. */
+    /** Split into halves so that this file does not match them. */
     private static final List<String> BANNED =
             List.of("TO" + "DO", "FIX" + "ME", "XX" + "X", "not " + "implemented", "/ro" + "ot/", "/wo" + "rk/");
 

@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a user may say has an effect, or is refused: nothing is carried to the cluster and forgotten there. */
+/** Checks that every field that a user can set is read by code that acts on it, and is not silently ignored. */
 class UnreadFieldsTest {
-    /** Where a spec is only carried, compared or shown. */
+    /** Packages that only transport, compare or display a spec. */
     private static final List<String> CARRIERS = List.of(
             "io.stackctl.spec",
             "io.stackctl.inspect",
@@ -32,8 +32,8 @@ class UnreadFieldsTest {
     private static final String MESSAGES = "io.stackctl.wire.proto";
 
     /**
-     * Read in another way: by methods of the spec itself, or through the interface. External networks are looked up by the services
-     * that are on them.
+     * Fields that are read indirectly, by the spec's own methods or through an interface. External networks are looked
+     * up through the services attached to them.
      */
     private static final List<String> READ_OTHERWISE = List.of(
             "Lease.time",
@@ -82,7 +82,7 @@ class UnreadFieldsTest {
         try {
             return (Descriptor) message.reflect().getMethod("getDescriptor").invoke(null);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("no message: " + message.getName(), e);
+            throw new IllegalStateException("not a protobuf message: " + message.getName(), e);
         }
     }
 
@@ -95,7 +95,9 @@ class UnreadFieldsTest {
                 .toList();
     }
 
-    /** Whether {@code getRestartDelayList} and its like are of {@code restart_delay}. */
+    /**
+     * Returns whether the getter belongs to the field, as {@code getRestartDelayList} does to {@code restart_delay}.
+     */
     private static boolean isOf(String getter, String field) {
         var name = Arrays.stream(field.split("_", -1))
                 .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))

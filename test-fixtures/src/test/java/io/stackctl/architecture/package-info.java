@@ -1,4 +1,4 @@
-/** The rules of the source tree as tests: purity of the core, directions of dependencies, and tidiness of the text. */
+/** Enforces the rules of the source tree: purity of the core, direction of dependencies, and source hygiene. */
 @NullMarked
 package io.stackctl.architecture;
 

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A tick over a cluster in which everything runs and nothing is to be done, with the memo and without. */
+/** Measures a reconciler tick on a converged cluster, with and without the memo. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.Warmup;
         value = 1,
         jvmArgsAppend = {"-XX:+UseSerialGC", "-Xmx4g"})
 public class IdleTickBenchmark {
-    /** Tasks, nodes, replicas of each service. */
+    /** Tasks, nodes and replicas per service. */
     @Param("10000/100/100")
     public String size = "";
 

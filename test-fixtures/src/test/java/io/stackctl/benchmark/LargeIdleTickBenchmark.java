@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The same as {@link IdleTickBenchmark} for ten times the tasks, with the memo alone. */
+/** Like {@link IdleTickBenchmark} with ten times as many tasks, and only with the memo. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.Warmup;
         value = 1,
         jvmArgsAppend = {"-XX:+UseSerialGC", "-Xmx4g"})
 public class LargeIdleTickBenchmark {
-    /** Tasks, nodes, replicas of each service. */
+    /** Tasks, nodes and replicas per service. */
     @Param("100000/1000/100")
     public String size = "";
 

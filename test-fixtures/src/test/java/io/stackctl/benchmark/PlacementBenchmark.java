@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** From a state in which all tasks wait to a node for each: the loads are built, the groups made, everything placed. */
+/** Measures scheduling all pending tasks, including computing the node loads and grouping the tasks. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -33,7 +33,7 @@ import org.openjdk.jmh.annotations.Warmup;
         value = 1,
         jvmArgsAppend = {"-XX:+UseSerialGC", "-Xmx4g"})
 public class PlacementBenchmark {
-    /** Tasks, nodes, replicas of each service. */
+    /** Tasks, nodes and replicas per service. */
     @Param({"10000/1000/100", "10000/1000/10000", "100000/10000/100", "100000/10000/1000"})
     public String size = "";
 

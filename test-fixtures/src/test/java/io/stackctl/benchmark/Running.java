@@ -29,9 +29,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Brings a cluster to rest the way it would get there: deploys, ticks, and agents that report at once. */
+/** Builds a converged cluster through real deploys and ticks, with agents that report instantly. */
 final class Running {
-    /** Ticks after which a cluster that is not at rest never will be. */
+    /** The number of ticks after which convergence is considered to have failed. */
     private static final int PATIENCE = 10_000;
 
     private ClusterState state;
@@ -42,7 +42,7 @@ final class Running {
         this.state = state;
     }
 
-    /** Ids in the order of their making. */
+    /** Returns a generator of sequential IDs. */
     static Ids ids() {
         return new Ids() {
             private int made;
@@ -55,17 +55,17 @@ final class Running {
         };
     }
 
-    /** Every node is connected and follows the newest revision. */
+    /** Every node is connected and in sync with the newest revision. */
     static Observed observed(ClusterState state, Instant now) {
         var nodes = new TreeMap<NodeId, Observed.NodeSight>();
         state.nodes().keys().forEach(id -> nodes.put(id, new Observed.NodeSight(true, state.revision(), now)));
         return new Observed(now, now, nodes);
     }
 
-    /** Tasks up to which services get networks: giving addresses one by one to more would take the set-up minutes. */
+    /** Above this task count, services get no networks, because allocating their addresses would take minutes. */
     private static final int MOST_ADDRESSES = 10_000;
 
-    /** One stack for each service, on a network of its own if there are few enough, with every task serving. */
+    /** Builds one stack per service, with every task serving. In small clusters, each service has its own network. */
     static ClusterState all(Size size) {
         var running = new Running(size.empty());
         for (int i = 0; i < size.services(); i++) {
@@ -118,10 +118,10 @@ final class Running {
                 apply(now, reports(tick.changes(), now));
             }
         }
-        throw new IllegalStateException("the cluster does not come to rest");
+        throw new IllegalStateException("the cluster does not converge");
     }
 
-    /** What agents say of the tasks that the tick gave them. */
+    /** Returns the agents' status reports for the tasks that the tick assigned. */
     private List<Change> reports(List<Change> changes, Instant now) {
         var reports = new ArrayList<Change>();
         for (var change : changes) {

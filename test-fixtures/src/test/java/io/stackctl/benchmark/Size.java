@@ -42,7 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A cluster of a given size: so many tasks in services of so many replicas, on so many nodes in three zones. */
+/** The size of a cluster: total tasks, nodes (in three zones) and replicas per service. */
 record Size(int tasks, int nodes, int replicas) {
     static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
@@ -59,7 +59,7 @@ record Size(int tasks, int nodes, int replicas) {
         return tasks / replicas;
     }
 
-    /** The nodes alone. */
+    /** Returns a state with only the nodes. */
     ClusterState empty() {
         var initial = ClusterSettings.INITIAL;
         var state = ClusterState.EMPTY.with(new Change.PutSettings(new ClusterSettings(
@@ -77,7 +77,7 @@ record Size(int tasks, int nodes, int replicas) {
         return state;
     }
 
-    /** The nodes, and every task waiting for one. */
+    /** Returns a state with the nodes and all tasks unassigned. */
     ClusterState waiting() {
         var state = empty();
         for (int service = 0; service < services(); service++) {
@@ -90,7 +90,7 @@ record Size(int tasks, int nodes, int replicas) {
         return state;
     }
 
-    /** Wants a little memory and CPU, keeps off one of the zones, spreads over the others. */
+    /** Returns a service that reserves a little memory and CPU, avoids one zone and spreads over the others. */
     ServiceSpec service(String name, List<NetworkAttachment> networks) {
         return new ServiceSpec(
                 name,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Networks that several stacks share, as the guides for reverse proxies make them, command by command. */
+/** Tests networks shared by several stacks, following the commands in reverse proxy guides. */
 class NetworkTutorialTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
@@ -103,7 +103,10 @@ class NetworkTutorialTest {
                 .isEqualTo(subnet);
         assertThat(good("network rm edge")).isEqualTo("edge\n");
         assertThat(good("network ls -q")).isEmpty();
-        Await.until("it is gone", LIMIT, () -> cluster.state().networks().size() == 0);
+        Await.until(
+                "the network is removed",
+                LIMIT,
+                () -> cluster.state().networks().size() == 0);
     }
 
     @Test
@@ -145,7 +148,10 @@ class NetworkTutorialTest {
                 .contains("Service:\tweb  (no free address for a virtual IP: its name resolves to its tasks)");
 
         good("service update --update-monitor 1ms --endpoint-mode dnsrr web");
-        Await.until("it has none", LIMIT, () -> !good("service inspect web").contains("VirtualIPs"));
+        Await.until(
+                "the service has no virtual IP",
+                LIMIT,
+                () -> !good("service inspect web").contains("VirtualIPs"));
     }
 
     @Test
@@ -229,7 +235,8 @@ class NetworkTutorialTest {
         assertThat(good("network ls -f label=com.docker.stack.namespace=demo --format {{.Name}}"))
                 .isEqualTo("demo_back\n");
         good("service rm demo_web");
-        assertThat(refused("network rm demo_back")).contains("belongs to stack \"demo\" and is needed by its revision 1");
+        assertThat(refused("network rm demo_back"))
+                .contains("belongs to stack \"demo\" and is needed by its revision 1");
         assertThat(good("network prune -f")).isEmpty();
     }
 }

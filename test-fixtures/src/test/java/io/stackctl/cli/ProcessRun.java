@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Map;
 
-/** What one command line came to, run against a cluster in this process. */
+/** The result of one command run against an in-process cluster. */
 public record ProcessRun(int code, String out, String err) {
     public static ProcessRun of(ProcessCluster cluster, String... arguments) {
         return with(cluster, Map.of("USER", "tester"), arguments);

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service that publishes a port gets another name in its file. */
+/** Tests renaming a service that publishes a port. */
 class RenamedServiceTest {
     @TempDir
     private Path folder = Path.of("");

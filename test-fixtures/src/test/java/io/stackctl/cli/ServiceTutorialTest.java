@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The walk through services that swarm's own tutorial takes, command by command; and what a change to a stack's is. */
+/** Follows Docker's swarm mode tutorial command by command, and tests manual changes to a stack's services. */
 class ServiceTutorialTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 

@@ -58,7 +58,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tool reaches a manager by tcp:// with a client certificate; the manager and its port are real, and in this process. */
+/** Tests tcp:// connections with a client certificate against a real in-process manager and its port. */
 class TcpHostTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final NodeId MANAGER = new NodeId("manager1");
@@ -136,7 +136,7 @@ class TcpHostTest {
         return run(Map.of(), line.split(" ", -1));
     }
 
-    /** A socket stands for the manager's own, and is served by its port all the same. */
+    /** Runs a command. A unix:// host represents the manager's local socket, but is served through its TCP port. */
     private ToolRun run(Map<String, String> variables, String... arguments) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
@@ -297,7 +297,8 @@ class TcpHostTest {
         int gone = FreePorts.next();
         good("context update prod --host tcp://127.0.0.1:" + gone);
         assertThat(run("--context prod ls").err())
-                .startsWith("cannot connect to tcp://127.0.0.1:" + gone + ": connection refused. Check that the node is a manager");
+                .startsWith("cannot connect to tcp://127.0.0.1:" + gone
+                        + ": connection refused. Check that the node is a manager");
         try (var other = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> answerInPlainText(other));
             good("context update prod --host tcp://127.0.0.1:" + other.getLocalPort());
@@ -346,7 +347,7 @@ class TcpHostTest {
                 .contains("If the swarm's root certificate was rotated, create a new client certificate");
     }
 
-    /** It was made once, and its first telling was lost with the answer. */
+    /** The key is generated only once, and the response that first carried it may have been lost. */
     @Test
     void whoeverAsksAgainForALockHearsItsKey() {
         var channel = local();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Configs and secrets that are templates, from the command line to the files that a container finds. */
+/** Tests templated configs and secrets, from the command line to the files in the container. */
 class TemplateTutorialTest {
     @TempDir
     private Path folder = Path.of("");
@@ -42,7 +42,7 @@ class TemplateTutorialTest {
         return Files.writeString(folder.resolve(name), text).toString();
     }
 
-    /** What the service's only task finds, by path. */
+    /** Returns the files mounted into the service's only task, by path. */
     private Map<String, String> filesOf(String service) throws IOException {
         var task = good("service ps -q --no-trunc " + service).strip();
         var found = new TreeMap<String, String>();

@@ -15,36 +15,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * What one command line came to. The tool runs in this process and asks a real daemon: a process of its own costs a
- * second of a processor, which tests that ask again and again take from the daemons they ask.
+ * The result of one command run against a real daemon. The CLI runs in-process: a separate process costs a second of
+ * CPU time, which polling tests would take away from the daemons under test.
  */
 public record ToolRun(int code, String out, String err) {
-    /** {@code socket}: the daemon's. */
+    /** Runs a command against the daemon on {@code socket}. */
     public static ToolRun of(Path socket, String input, String... arguments) {
         var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));
         return run(Map.of("USER", "tester"), input, whole.toArray(String[]::new));
     }
 
-    /** For a user who is logged in to the registries that the {@code config.json} in that directory names. */
+    /** Runs a command with the registry credentials in the {@code config.json} in {@code dockerConfig}. */
     public static ToolRun loggedIn(Path socket, Path dockerConfig, String... arguments) {
         var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));
         return run(
                 Map.of("USER", "tester", "DOCKER_CONFIG", dockerConfig.toString()), "", whole.toArray(String[]::new));
     }
 
-    /** Of a command that is waited for: {@code err} has what it has told so far. */
+    /** Starts a command in the background. {@code err} receives its error output as it is written. */
     public static CompletableFuture<ToolRun> begun(Path socket, ByteArrayOutputStream err, String... arguments) {
         var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));
         return CompletableFuture.supplyAsync(
                 () -> run(Map.of("USER", "tester"), "", ClusterClient::connect, err, whole.toArray(String[]::new)));
     }
 
-    /** Of a user whose contexts are in that folder. */
+    /** Runs a command with the contexts stored in {@code folder}. */
     public static ToolRun configured(Path folder, String... arguments) {
         return run(Map.of("USER", "tester", "STACKCTL_CONFIG", folder.toString()), "", arguments);
     }
 
-    /** The same, for one whose connections are made late. {@code delay}: runs before each. */
+    /** Runs a command with the contexts stored in {@code folder}, calling {@code delay} before each connection. */
     public static ToolRun configured(Path folder, Runnable delay, String... arguments) {
         return run(
                 Map.of("USER", "tester", "STACKCTL_CONFIG", folder.toString()),
@@ -83,7 +83,7 @@ public record ToolRun(int code, String out, String err) {
         return new ToolRun(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    /** Everything, for messages. */
+    /** Returns the exit code and all output, for assertion messages. */
     public String all() {
         return "exit code " + code + "\n" + out + err;
     }

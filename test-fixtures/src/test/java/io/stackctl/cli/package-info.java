@@ -1,4 +1,4 @@
-/** Commands of the tool against a whole cluster in this process. Start with {@code ServiceTutorialTest}. */
+/** Tests of CLI commands against an in-process cluster. Start with {@code ServiceTutorialTest}. */
 @NullMarked
 package io.stackctl.cli;
 

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares what {@code config} prints, by meaning, with what Docker printed. */
+/** Compares the output of {@code config} semantically with Docker's. */
 final class ConfigCheck {
     private static final int SHOWN = 5;
 
@@ -22,12 +22,12 @@ final class ConfigCheck {
     static Verdict asPeer(CorpusCase one) {
         ComposeLoader.Shown loaded = load(one, Reading.PEER);
         if (one.config().isEmpty() && loaded.tree().isPresent()) {
-            return new Verdict.Different(List.of("accepted, but the peer refuses it"));
+            return new Verdict.Different(List.of("accepted, but Docker refuses it"));
         }
         return compare(one, loaded);
     }
 
-    /** {@code config} as it is without an option. */
+    /** {@code config} without {@code --compat}. */
     static Verdict asOurs(CorpusCase one) {
         ComposeLoader.Shown loaded = load(one, Reading.OURS);
         if (one.config().isEmpty() && loaded.tree().isPresent()) {

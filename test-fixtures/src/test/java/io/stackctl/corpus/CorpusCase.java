@@ -6,12 +6,12 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * One file set with one environment, and what Docker made of it.
+ * One set of files with one environment, and Docker's results for it.
  *
- * @param id name of the case; with {@code +env} for the run with variables
- * @param names as given with {@code -c}
- * @param config what {@code stack config} printed; empty if it refused the files
- * @param deploy what {@code stack deploy} sent; empty if it was not recorded
+ * @param id the name of the case, with {@code +env} for the run with variables
+ * @param names the files as given with {@code -c}
+ * @param config the output of {@code stack config}; empty if it refused the files
+ * @param deploy the requests of {@code stack deploy}; empty if not recorded
  */
 record CorpusCase(
         String id,
@@ -23,9 +23,9 @@ record CorpusCase(
         Optional<Deploy> deploy) {
 
     /**
-     * What a deploy did.
+     * The result of a deploy.
      *
-     * @param requests the bodies it sent; empty if it failed
+     * @param requests the request bodies that it sent; empty if it failed
      */
     record Deploy(Optional<JsonNode> requests) {}
 

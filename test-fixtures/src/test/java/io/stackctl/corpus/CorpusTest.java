@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares with Docker's answers on the corpus beside the repository. Where we differ on purpose, or not yet agree, the
- * case stands in {@code corpus/differences.txt} with its reason; a case that stands there and agrees fails the test too,
- * so that the list stays true.
+ * Compares stackctl with Docker's recorded output for the corpus next to the repository. Known differences are listed
+ * with their reasons in {@code corpus/differences.txt}. A listed case that no longer differs also fails the test, which
+ * keeps the list current.
  */
 @Tag("corpus")
 class CorpusTest {
@@ -30,7 +30,7 @@ class CorpusTest {
 
     @Test
     void configInOurOwnReadingDiffersForListedReasonsOnly() throws IOException {
-        compare(Set.of("config", OWN), "config in our own reading", cases(), ConfigCheck::asOurs);
+        compare(Set.of("config", OWN), "config without --compat", cases(), ConfigCheck::asOurs);
     }
 
     @Test
@@ -59,7 +59,8 @@ class CorpusTest {
         for (CorpusCase one : cases) {
             boolean expected = listed.names(one);
             switch (check.apply(one)) {
-                case Verdict.Equal() when expected -> failing.add(one.id() + ": agrees now, take it off the list");
+                case Verdict.Equal()
+                when expected -> failing.add(one.id() + ": now matches Docker; remove it from differences.txt");
                 case Verdict.Equal() -> equal++;
                 case Verdict.Different _ when expected -> differing++;
                 case Verdict.Different(var details) when ownReading && listed.explainsKeys(details) -> differing++;
@@ -68,11 +69,11 @@ class CorpusTest {
                 case Verdict.Wider(var errors) -> {
                     List<String> unexplained = listed.unexplained(errors);
                     if (errors.isEmpty()) {
-                        failing.add(one.id() + ": accepted in every reading, but the peer refuses it");
+                        failing.add(one.id() + ": accepted with and without --compat, but Docker refuses it");
                     } else if (unexplained.isEmpty()) {
                         wider++;
                     } else {
-                        failing.add(one.id() + ": accepted, but the peer refuses it: " + unexplained);
+                        failing.add(one.id() + ": accepted, but Docker refuses it: " + unexplained);
                     }
                 }
             }

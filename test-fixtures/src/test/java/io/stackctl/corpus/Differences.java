@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The list of differences from Docker, {@code corpus/differences.txt}: cases that differ for a reason, reasons for
- * which our own reading accepts what Docker refuses, and keys that it keeps and Docker drops.
+ * Parses {@code corpus/differences.txt}: cases known to differ from Docker, reasons why stackctl accepts files that
+ * Docker refuses, and keys that stackctl keeps and Docker drops.
  */
 final class Differences {
     private static final String WIDER = "wider";
@@ -29,9 +29,9 @@ final class Differences {
     private Differences() {}
 
     /**
-     * An error of Docker's reading that ours does not have.
+     * An error that is reported only with {@code --compat}.
      *
-     * @param message an expression that the beginning of its message matches
+     * @param message a pattern that matches the start of the error's message
      */
     private record Reason(String code, Pattern message) {
         boolean explains(Diagnostic error) {
@@ -40,7 +40,10 @@ final class Differences {
         }
     }
 
-    /** The lines {@code list case reason} of these lists, and all {@code wider code message} and {@code added key}. */
+    /**
+     * Reads the {@code list case reason} lines of the given lists, and all {@code wider code message} and {@code added
+     * key} lines.
+     */
     static Differences of(Set<String> lists) throws IOException {
         Differences differences = new Differences();
         try (InputStream in = Differences.class.getResourceAsStream("/corpus/differences.txt")) {
@@ -63,7 +66,7 @@ final class Differences {
         return cases.containsKey(one.id());
     }
 
-    /** Whether all that differs are keys that our own reading keeps and Docker drops. */
+    /** Returns whether the only differences are keys that stackctl keeps and Docker drops. */
     boolean explainsKeys(List<String> details) {
         return details.stream()
                 .allMatch(detail -> added.stream().anyMatch(key -> detail.endsWith(": unexpected key " + key)));

@@ -18,7 +18,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every file of the corpus that can be deployed comes back from an export as the same services, on the same networks. */
+/** Checks that exporting each deployable corpus stack produces a file with the same services and networks. */
 @Tag("corpus")
 class ExportTest {
     private static final Path CORPUS = Path.of("..", "..", "shared", "corpus");
@@ -47,14 +47,14 @@ class ExportTest {
             if (after.isEmpty() || !same(before.get(), after.get())) {
                 failing.add(one.id() + ": " + difference(before.get(), after, files));
             } else if (peer.diagnostics().hasErrors()) {
-                failing.add(one.id() + ": the peer refuses it: "
+                failing.add(one.id() + ": Docker refuses it: "
                         + peer.diagnostics().errors().getFirst().message());
             } else {
                 same++;
             }
         }
-        var summary = "export: " + same + " come back the same, " + warned + " cannot be said in a file, "
-                + failing.size() + " failing";
+        var summary = "export: " + same + " round-trip unchanged, " + warned
+                + " cannot be expressed in a compose file, " + failing.size() + " failing";
         System.out.println(summary);
         assertThat(failing.stream().limit(SHOWN)).as(summary).isEmpty();
     }
@@ -72,7 +72,7 @@ class ExportTest {
                 && others(before).equals(others(after));
     }
 
-    /** A file that says {@code network_mode: host} names the engine's network otherwise; it means the same. */
+    /** Ignores predefined networks: {@code network_mode: host} refers to them differently, with the same meaning. */
     private static List<String> others(StackSpec stack) {
         return stack.externalNetworks().stream()
                 .filter(name -> !PREDEFINED.contains(name))

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 
-/** The requests of Docker's deploy as named facts; where it sent nothing, the default its manager takes. */
+/** Flattens Docker's deploy requests into named facts, using the manager's defaults for omitted fields. */
 final class PeerFacts {
     private final SortedMap<String, String> facts = new TreeMap<>();
 

@@ -35,7 +35,7 @@ final class RequestCheck {
             return refused(expected.isEmpty(), converted.diagnostics());
         }
         if (expected.isEmpty()) {
-            return new Verdict.Different(List.of("accepted, but the peer refuses it"));
+            return new Verdict.Different(List.of("accepted, but Docker refuses it"));
         }
         List<String> differences = new ArrayList<>();
         compare(

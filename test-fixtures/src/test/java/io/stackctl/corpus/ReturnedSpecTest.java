@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Clients of the Engine API send back the whole spec that they read. What they did not touch is what it was, ours included. */
+/**
+ * Engine API clients send back the whole spec that they read. Checks that this preserves every field, including
+ * stackctl's extensions.
+ */
 class ReturnedSpecTest {
     private static final Path CORPUS = Path.of("..", "..", "shared", "corpus");
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -183,6 +186,6 @@ class ReturnedSpecTest {
                 }
             }
         }
-        assertThat(changed).as(same + " came back the same").isEmpty();
+        assertThat(changed).as(same + " round-tripped unchanged").isEmpty();
     }
 }

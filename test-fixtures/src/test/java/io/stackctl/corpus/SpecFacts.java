@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A stack's spec as named facts, in the words of {@link PeerFacts}. */
+/** Flattens a stack spec into named facts, in the format of {@link PeerFacts}. */
 final class SpecFacts {
     private final SortedMap<String, String> facts = new TreeMap<>();
 
@@ -35,9 +35,9 @@ final class SpecFacts {
     }
 
     /**
-     * The facts.
+     * Returns the facts.
      *
-     * @param leftOut targets of memory mounts that Docker does not make
+     * @param leftOut targets of tmpfs mounts that Docker does not create
      */
     static SortedMap<String, String> of(StackConverter.Converted converted, Set<String> leftOut) {
         StackSpec stack = converted.stack().orElseThrow();

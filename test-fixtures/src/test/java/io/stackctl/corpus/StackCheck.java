@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Compares the spec of a stack in our own reading, fact by fact, with the requests that Docker's deploy sent. */
+/** Compares a stack spec read without {@code --compat}, fact by fact, with the requests that Docker's deploy sent. */
 final class StackCheck {
     private static final String STACK = "stk";
     private static final int SHOWN = 5;
@@ -47,7 +47,7 @@ final class StackCheck {
         return loaded.diagnostics().errors();
     }
 
-    /** Targets of the short key {@code tmpfs}, which Docker drops without a word. */
+    /** Returns the targets of the service-level {@code tmpfs} key, which Docker silently drops. */
     private static Set<String> shortTmpfs(ComposeFile file) {
         return file.services().values().stream()
                 .flatMap(service -> service.tmpfs().stream())

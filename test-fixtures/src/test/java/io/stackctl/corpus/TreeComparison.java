@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Compares two trees by meaning: kinds, values, keys in any order, items in order. */
+/** Compares two YAML trees semantically: key order is ignored, item order is not. */
 final class TreeComparison {
     private record Pair(YamlPath path, Yaml expected, Yaml actual) {}
 

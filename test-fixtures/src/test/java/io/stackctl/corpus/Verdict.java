@@ -3,14 +3,14 @@ package io.stackctl.corpus;
 import io.stackctl.diagnostic.Diagnostic;
 import java.util.List;
 
-/** How one case compares with Docker's answer. */
+/** How one case compares with Docker's result. */
 sealed interface Verdict {
     record Equal() implements Verdict {}
 
     /**
-     * The answers differ.
+     * The results differ.
      *
-     * @param details a few lines that show how
+     * @param details a few lines that show the differences
      */
     record Different(List<String> details) implements Verdict {
         public Different {
@@ -19,9 +19,9 @@ sealed interface Verdict {
     }
 
     /**
-     * Our own reading accepts what Docker refuses: fine only if a listed reason explains each of the errors.
+     * stackctl accepts a file that Docker refuses. This passes only if a listed reason explains every error.
      *
-     * @param errors of the same case read as Docker would
+     * @param errors the errors for the same case with {@code --compat}
      */
     record Wider(List<Diagnostic> errors) implements Verdict {
         public Wider {

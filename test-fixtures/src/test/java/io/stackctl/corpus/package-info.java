@@ -1,6 +1,7 @@
 /**
- * The oracle corpus: real compose files with the answers of Docker. It lies outside the repository; where it is absent
- * the test says that it ran no case. The entry point is {@link io.stackctl.corpus.CorpusTest}.
+ * Tests against the oracle corpus: real compose files with Docker's recorded output. The corpus is stored outside the
+ * repository; if it is absent, the test reports that it ran no cases. The entry point is {@link
+ * io.stackctl.corpus.CorpusTest}.
  */
 @NullMarked
 package io.stackctl.corpus;

@@ -4,9 +4,9 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Ids;
 import java.util.List;
 
-/** A tick that shows what each stage did. */
+/** Runs a reconciler tick and reports the effect of each stage. */
 public final class StageTrace {
-    /** Hears of each stage: its name, and the state before and after it. */
+    /** Receives each stage's name and the state before and after it. */
     @FunctionalInterface
     public interface Listener {
         void ran(String stage, ClusterState before, ClusterState after);
@@ -14,13 +14,13 @@ public final class StageTrace {
 
     private StageTrace() {}
 
-    /** Looks at everything. */
+    /** Runs a full tick, without a memo. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Listener listener) {
         var agenda = Agenda.everything(state);
         return Reconciler.result(agenda, run(new Draft(state, observed, ids, agenda), listener));
     }
 
-    /** Looks at what the memo does not know to need nothing, as the daemon does. */
+    /** Runs a tick that skips what the memo knows to be up to date, as the daemon does. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Memo memo, Listener listener) {
         var agenda = memo.agenda(state, observed);
         if (agenda.isEmpty()) {

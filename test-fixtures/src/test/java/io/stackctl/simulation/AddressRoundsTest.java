@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Addresses come back, however often a small network is used. */
+/** Checks that addresses are released, however often a small network is reused. */
 class AddressRoundsTest {
     private static final int ROUNDS = 200;
 

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a stack had of the cluster's addresses is free again when it is gone, whoever led meanwhile. */
+/** Checks that removing a stack releases its addresses, even across leader changes. */
 @Tag("simulation")
 class AddressesComeBackTest {
     private static final int ROUNDS = 200;
@@ -27,7 +27,7 @@ class AddressesComeBackTest {
     private final World world = cluster.world();
     private final Requests requests = cluster.requests();
 
-    /** One address too many that is kept in each round, and the tenth could not begin. */
+    /** Leaking one address per round would exhaust the subnet by the tenth round. */
     @Test
     void twoHundredStacksOneAfterTheOtherLiveOnOneSubnetOfSixteenAddresses() {
         world.calm = false;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** No two holders of one address, no overlapping networks, and no task placed without what it needs to start. */
+/** Addresses are unique, networks do not overlap, and no task is scheduled without its addresses and gateways. */
 final class AddressesOnce implements Invariant {
     @Override
     public void afterCommit(World world) {
@@ -55,7 +55,7 @@ final class AddressesOnce implements Invariant {
         }
     }
 
-    /** What a service has left is free again. */
+    /** A service releases its virtual IP on networks that it has left. */
     @Override
     public void atTheEnd(World world) {
         for (var service : world.state.services()) {
@@ -91,7 +91,7 @@ final class AddressesOnce implements Invariant {
         var subnet = network.subnet().orElseThrow();
         Violation.unless(
                 subnet.contains(address) && !address.equals(subnet.base()) && !address.equals(subnet.broadcast()),
-                "%s has %s, which is not for use",
+                "%s has %s, which is not a host address",
                 who,
                 address);
         var other = held.getOrDefault(network.id(), new TreeMap<>()).put(address, who);

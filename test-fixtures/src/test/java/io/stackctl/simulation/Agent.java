@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** One node's agent: follows the state with some lag, runs containers, and reports what became of them. */
+/** A simulated agent. It applies the cluster state with some lag, runs containers and reports their status. */
 final class Agent {
     private static final Duration RESEND = Duration.ofSeconds(3);
 
@@ -24,14 +24,14 @@ final class Agent {
     ClusterState view = ClusterState.EMPTY;
     final AgentLease lease;
     final AgentEngine engine;
-    /** The network leads to it. */
+    /** Whether the node is reachable. */
     boolean connected = true;
-    /** Its process is there. */
+    /** Whether the daemon is running. */
     boolean daemon = true;
-    /** Counts the times that it was cut off: what set out before is not heard. */
+    /** Incremented on each disconnect. Messages sent in an earlier session are dropped. */
     int session;
 
-    /** Its names and ports stay at this revision, while its tasks do as they are told. */
+    /** The revision at which DNS and load balancing are stuck. Task assignments are still applied. */
     private Optional<Revision> stalled = Optional.empty();
 
     private boolean resends;
@@ -52,7 +52,7 @@ final class Agent {
         return connected && daemon;
     }
 
-    /** The newest state sets out for this node. */
+    /** Sends the newest state to this node. */
     void offer(ClusterState newest) {
         if (up() && !adopting) {
             adopting = true;
@@ -71,7 +71,7 @@ final class Agent {
         announce();
     }
 
-    /** As far as the managers' last word goes. */
+    /** Applies the last state received from the managers to all tasks. */
     void followAll() {
         view.tasks().byService().forEach((_, tasks) -> tasks.forEach(task -> follow(task)));
     }
@@ -85,12 +85,12 @@ final class Agent {
         announce();
     }
 
-    /** The revision of its names and ports. */
+    /** Returns the revision that DNS and load balancing have applied. */
     Revision followed() {
         return stalled.orElse(view.revision());
     }
 
-    /** Tells the leader how far this node came. */
+    /** Reports the applied revision to the leader. */
     void announce() {
         var revision = followed();
         send(() -> world.leader.applied(node, revision));
@@ -208,7 +208,7 @@ final class Agent {
         send(() -> world.leader.report(node, key, phase));
     }
 
-    /** A message to the leader, as far as the weather lets it through. */
+    /** Sends a message to the leader, subject to simulated loss, delay and duplication. */
     void send(Runnable message) {
         if (!up()) {
             return;
@@ -238,7 +238,7 @@ final class Agent {
         });
     }
 
-    /** As long as the leader does not know what this node told it, it is told again. */
+    /** Resends reports until the leader has recorded them. */
     private void resendLater() {
         if (!resends) {
             resends = true;
@@ -275,7 +275,7 @@ final class Agent {
         session++;
     }
 
-    /** The node was removed from the cluster. What it runs without a lease interests nobody any more. */
+    /** Removes the node from the cluster. Only containers with a lease are still tracked. */
     void leave() {
         cut();
         containers.values().removeIf(container -> container.lease.isEmpty());
@@ -287,7 +287,7 @@ final class Agent {
         session++;
     }
 
-    /** Leases are looked at before anything else. */
+    /** Restarts the daemon, which checks leases first. */
     void daemonStarts() {
         daemon = true;
         lease.check();
@@ -305,7 +305,7 @@ final class Agent {
         });
     }
 
-    /** Its lease is over. */
+    /** Stops a container whose lease has expired. */
     void expire(TaskKey key, Container container, Duration within) {
         container.stopping = true;
         world.coverage.hit(Fault.LEASE_ENDED);

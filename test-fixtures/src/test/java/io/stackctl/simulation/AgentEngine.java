@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The engine of a node, which may be silent for long. What it runs lives on, or ends with it; the agent sees that, but not
- * how it ended, and nothing can be started or stopped meanwhile.
+ * A node's simulated Docker Engine, which may be unresponsive for a long time. Its containers either survive or die
+ * with it. The agent sees that a process is gone but not how it exited, and cannot start or stop containers meanwhile.
  */
 final class AgentEngine {
     private static final Duration GRACE = Duration.ofSeconds(30);
@@ -30,7 +30,7 @@ final class AgentEngine {
         judgeSoon();
     }
 
-    /** The agent finds out what became of its containers, and goes on with what it was told. */
+    /** The engine responds again: the agent learns the state of its containers and resumes its assignments. */
     void returns() {
         if (answers) {
             return;
@@ -45,7 +45,7 @@ final class AgentEngine {
         agent.followAll();
     }
 
-    /** Whether a process that ends now ends unseen. */
+    /** Returns whether a process that exits now does so unobserved. */
     boolean hides(Container container) {
         if (!answers) {
             container.gone = true;
@@ -54,12 +54,12 @@ final class AgentEngine {
         return !answers;
     }
 
-    /** Whether a container that shall stop cannot be stopped. */
+    /** Returns whether the container cannot be stopped now. */
     boolean keeps(Container container) {
         return !answers && container.live();
     }
 
-    /** What has no process is lost when the engine was silent for long. */
+    /** Schedules the check that orphans tasks without a process after a long engine outage. */
     void judgeSoon() {
         if (!answers) {
             var due = silentSince.plus(GRACE);

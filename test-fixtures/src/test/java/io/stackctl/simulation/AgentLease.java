@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.TreeMap;
 
 /*
- * In fine weather nothing is ever cut off, and heartbeats would only be many; so a connected agent's lease counts as
- * renewed all the time then.
+ * Without faults no node is ever disconnected, so heartbeats are skipped and a connected agent's lease counts as always
+ * renewed.
  */
-/** What an agent knows of its leases, by a clock of its own that runs a little wrong. */
+/** Tracks an agent's leases on its own, slightly skewed clock. */
 final class AgentLease {
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
     private static final Duration STOP_GRACE = Duration.ofSeconds(10);
@@ -23,11 +23,11 @@ final class AgentLease {
     AgentLease(World world, Agent agent) {
         this.world = world;
         this.agent = agent;
-        // Drawn from the name: the sequence of the world stays what it is without leases.
+        // Derived from the node's name, so that leases do not change the simulation's random sequence.
         this.rate = 0.96 + 0.02 * Math.floorMod(agent.node().value().hashCode(), 5);
     }
 
-    /** The weather turns: from now on heartbeats renew the lease, and nothing else. */
+    /** Called when faults begin. From then on, only heartbeats renew the lease. */
     void begin() {
         renewed = world.now;
         world.leader.hears(agent.node());
@@ -73,7 +73,7 @@ final class AgentLease {
         }
     }
 
-    /** It is looked at again when it would have to stop. */
+    /** Schedules a check for the time at which the container would have to stop. */
     void watch(Container container) {
         container.lease.ifPresent(lease -> world.at(stopsAt(lease), this::check));
     }
@@ -94,12 +94,12 @@ final class AgentLease {
         return renewed.plus(real(lease.stopsAfter(STOP_GRACE)));
     }
 
-    /** What passes while the agent's clock counts that. */
+    /** Converts a duration on the agent's clock to real time. */
     private Duration real(Duration counted) {
         return Duration.ofMillis((long) (counted.toMillis() / rate));
     }
 
-    /** Stops what may not run any more; the stop takes all the time that it has. */
+    /** Stops containers whose lease is expiring. Each stop takes the longest time allowed. */
     void check() {
         if (!agent.daemon) {
             return;

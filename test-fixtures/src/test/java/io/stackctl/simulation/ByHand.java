@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * What users do to services by hand, at any time and in whatever state they are. It has a sequence of its own, so worlds without it do
- * not change with it.
+ * Applies manual operations to services at random times, in any state. It has its own random sequence, so it does not
+ * affect simulations that run without it.
  */
 final class ByHand {
     private static final int PAUSE_MOST_MS = 15_000;
@@ -33,7 +33,7 @@ final class ByHand {
         this.end = end;
     }
 
-    /** In one world of three, until that time. */
+    /** In one simulation out of three, runs until {@code end}. */
     static void begin(World world, Requests requests, SpecPool specs, long seed, Instant end) {
         var random = new SplittableRandom(seed * 43 + 17);
         if (random.nextInt(3) == 0) {
@@ -85,7 +85,7 @@ final class ByHand {
         }
     }
 
-    /** A deploy that has something to run first; the other services of the stack are in its files as they are. */
+    /** Deploys a change with a pre-deploy command, leaving the stack's other services unchanged. */
     private void release(Service changed) {
         if (changed.preDeploy() || world.state.spec(changed).mode().job()) {
             return;

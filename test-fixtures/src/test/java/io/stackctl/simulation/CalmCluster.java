@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Two nodes with room for everything and a stack, in a world in which nothing fails by itself. */
+/** A fault-free simulation with a stack and two nodes of ample capacity. */
 record CalmCluster(World world, Requests requests) {
     private static final int ROOM = 100_000;
 

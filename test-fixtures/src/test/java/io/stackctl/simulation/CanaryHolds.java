@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** While a service has a canary, no more slots than that move to its new spec, whatever is lost, added or scaled meanwhile. */
+/** No more slots than the canary size move to the new spec, even if tasks are lost, added or scaled. */
 final class CanaryHolds implements Invariant {
     private record Seen(ServiceSpec spec, int slots) {}
 
@@ -35,7 +35,7 @@ final class CanaryHolds implements Invariant {
             boolean known = seen != null && spec.keepsTasksOf(seen.spec());
             Violation.unless(
                     !known || slots.size() <= Math.max(most, seen.slots()),
-                    "%s has its new spec in %s slots, and its canary is of %s",
+                    "%s has its new spec in %s slots, but its canary size is %s",
                     service.name(),
                     slots,
                     most);

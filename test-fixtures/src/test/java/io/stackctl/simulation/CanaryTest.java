@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An update that stops after its first tasks, until the user says whether it goes on. */
+/** Tests updates that pause after their first tasks until the user promotes them. */
 class CanaryTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
@@ -54,7 +54,7 @@ class CanaryTest {
 
         requests.operate(web(), Operation.RESUME);
         run();
-        assertThat(with("good:2")).as("what may go on is the user's to say").hasSize(1);
+        assertThat(with("good:2")).as("resume does not promote a canary").hasSize(1);
 
         requests.operate(web(), Operation.PROMOTE);
         run();

@@ -7,23 +7,26 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Restart;
 
-/** When the faults stopped long ago, every service is settled, paused or rolled back, and nothing waits without a reason. */
+/**
+ * Long after the faults stop, every service is settled, paused or rolled back, and no task is pending without a reason.
+ */
 final class ComesToAnEnd implements Invariant {
     @Override
     public void atTheEnd(World world) {
         for (var service : world.state.services()) {
-            Violation.unless(!service.removing(), "%s does not go", service);
-            Violation.unless(!(service.progress() instanceof Progress.Rolling), "%s rolls for ever", service);
+            Violation.unless(!service.removing(), "%s is never removed", service);
+            Violation.unless(
+                    !(service.progress() instanceof Progress.Rolling), "the rollout of %s never finishes", service);
             if (service.progress() instanceof Progress.Settled) {
                 whole(world, service);
             }
         }
         for (var task : world.tasks()) {
             boolean pending = task.staying() && task.alive() && task.node().isEmpty();
-            Violation.unless(!pending || task.waiting().isPresent(), "it waits for no reason: %s", task);
-            Violation.unless(!task.going(), "it leaves for ever: %s", task);
+            Violation.unless(!pending || task.waiting().isPresent(), "task is pending without a reason: %s", task);
+            Violation.unless(!task.going(), "task never finishes leaving: %s", task);
             boolean stopping = !task.wanted() && task.alive();
-            Violation.unless(!stopping || task.node().map(world::down).orElse(true), "it does not stop: %s", task);
+            Violation.unless(!stopping || task.node().map(world::down).orElse(true), "task never stops: %s", task);
         }
     }
 
@@ -38,7 +41,7 @@ final class ComesToAnEnd implements Invariant {
             if (task.staying() && task.serving() instanceof Serving.In && task.phase() == Phase.RUNNING) {
                 serving++;
             } else if (task.staying() && task.alive()) {
-                excused++; // It has a reason to wait, or waits for its next attempt.
+                excused++; // The task is pending for a reason, or is waiting for its next attempt.
             }
         }
         boolean givesUp = spec.restart().maxAttempts() > 0 || spec.restart().condition() == Restart.Condition.NONE;

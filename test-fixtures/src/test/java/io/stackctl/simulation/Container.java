@@ -5,16 +5,16 @@ import io.stackctl.cluster.Slot;
 import io.stackctl.spec.Lease;
 import java.util.Optional;
 
-/** What an agent really runs for a task, whatever anybody believes. */
+/** The actual state of a task's container, which may differ from the cluster's view. */
 final class Container {
     final Slot slot;
     final Optional<Lease> lease;
     Phase phase = Phase.ACCEPTED;
     boolean starting;
     boolean stopping;
-    /** Its process ended while the engine was silent, and nobody knows how. */
+    /** The process exited while the engine was unresponsive, so its exit status is unknown. */
     boolean gone;
-    /** Its node was counted as lost while it ran: the cluster may have started another one elsewhere. */
+    /** The node was marked down while the container ran, so the cluster may have started a replacement. */
     boolean abandoned;
 
     Container(Slot slot, Optional<Lease> lease) {
@@ -26,7 +26,7 @@ final class Container {
         return phase.terminal();
     }
 
-    /** A process is there. */
+    /** Returns whether the container has a running process. */
     boolean live() {
         return !gone && (phase == Phase.STARTING || phase == Phase.RUNNING);
     }

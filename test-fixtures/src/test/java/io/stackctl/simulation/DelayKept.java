@@ -7,7 +7,10 @@ import io.stackctl.cluster.Task;
 import io.stackctl.spec.Rollout;
 import java.util.Optional;
 
-/** In a calm world, a slot keeps its place in the window of a good update until its new task has run for the delay. */
+/**
+ * Without faults, a slot counts toward the parallelism of a healthy update until its new task has run for the update
+ * delay.
+ */
 final class DelayKept implements Invariant {
     @Override
     public void changed(World world, String who, ClusterState state, Optional<Task> before, Task is) {

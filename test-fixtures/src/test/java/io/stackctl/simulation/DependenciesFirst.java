@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The first task of a service is let run only when all that the service depends on, and that is to be there, is up. */
+/** A service's first task starts only when all its dependencies that should have tasks are up. */
 final class DependenciesFirst implements Invariant {
     private final Set<ServiceId> started = new HashSet<>();
     private ClusterState before = ClusterState.EMPTY;
@@ -37,7 +37,7 @@ final class DependenciesFirst implements Invariant {
             world.coverage.hit(Fault.WAITED_FOR_ANOTHER);
         }
         if (runs && service.isPresent() && started.add(task.service())) {
-            // As the service is now: what an older version of it waited for no longer counts.
+            // Uses the current spec: the dependencies of older versions no longer apply.
             world.state
                     .spec(service.get())
                     .dependencies()
@@ -46,7 +46,7 @@ final class DependenciesFirst implements Invariant {
         }
     }
 
-    /** What it waits for was up when the leader looked, or came up in the same turn, or is not there to wait for. */
+    /** The dependency must have been up before this transaction, come up in it, or not exist. */
     private void check(World world, Service service, String shortName, Condition condition) {
         var name = Requests.STACK_NAME + "_" + shortName;
         boolean met = isUp(world.state, service, name, condition).orElse(true)
@@ -55,7 +55,7 @@ final class DependenciesFirst implements Invariant {
         Violation.unless(met, "%s starts before %s is %s", service.name(), name, condition);
     }
 
-    /** In a circle nobody waits for anybody. */
+    /** Dependencies that form a cycle are not waited for. */
     private static boolean leadsTo(ClusterState state, String from, String to, Set<String> seen) {
         if (from.equals(to) || !seen.add(from)) {
             return from.equals(to);
@@ -74,8 +74,8 @@ final class DependenciesFirst implements Invariant {
     }
 
     /**
-     * Empty if there is no such service, or it is to have no tasks. A stack that was deployed while one of its name goes has services of the
-     * same names: only its own count.
+     * Returns empty if the service does not exist or should have no tasks. Only services of the same stack count,
+     * because a stack that is being removed may have services with the same names.
      */
     private static Optional<Boolean> isUp(ClusterState state, Service service, String name, Condition condition) {
         for (var other : state.services()) {
@@ -91,7 +91,7 @@ final class DependenciesFirst implements Invariant {
         return Optional.empty();
     }
 
-    /** It is to have tasks now, and a service on each node has nodes to have them on. */
+    /** Returns whether the service should have tasks now. A global service also needs an eligible node. */
     private static boolean wanted(ClusterState state, Service service) {
         var mode = state.spec(service).mode();
         boolean none = service.stopped()
@@ -119,7 +119,7 @@ final class DependenciesFirst implements Invariant {
                         || task.phase() == Phase.RUNNING
                         || task.status().runningSince().isPresent();
             case HEALTHY -> done || (task.phase() == Phase.RUNNING && task.serving() instanceof Serving.In);
-            // An older version that ended well says nothing of the one that is there.
+            // The completion of an older version does not count for the current one.
             case COMPLETED -> done && state.spec(service).keepsTasksOf(state.spec(task.spec()));
         };
     }

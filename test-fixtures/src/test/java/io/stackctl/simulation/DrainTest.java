@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A node that is drained gives its tasks away in the steps of an update, and nothing stays on it. */
+/** Checks that tasks leave a drained node at the pace of a rolling update, and that none remain. */
 class DrainTest {
     private static final int REPLICAS = 6;
     private static final Duration STEP = Duration.ofMillis(100);

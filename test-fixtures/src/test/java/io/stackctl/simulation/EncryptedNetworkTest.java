@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Of three nodes the last has no WireGuard. {@link EncryptedTogether} watches each step. */
+/** Uses three nodes, the last without WireGuard. {@link EncryptedTogether} checks each step. */
 class EncryptedNetworkTest {
     private static final int ROOM = 100_000;
     private static final int REPLICAS = 6;

@@ -11,7 +11,7 @@ import io.stackctl.cluster.Vxlan;
 import java.util.List;
 import java.util.Optional;
 
-/** No task comes to a node without WireGuard while tasks of other nodes are on the same encrypted network, and stay there. */
+/** No task is scheduled on a node without WireGuard while other nodes keep tasks on the same encrypted network. */
 final class EncryptedTogether implements Invariant {
     private ClusterState before = ClusterState.EMPTY;
 

@@ -10,7 +10,7 @@ import io.stackctl.fixtures.SpecBuilder;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** A container ended with its engine: it gets no traffic, and runs elsewhere when the engine stays away. */
+/** Checks that a task whose container died with its engine gets no traffic until it is reported as running again. */
 class EngineLossTest {
     private final CalmCluster cluster = CalmCluster.ofTwoNodes(7);
     private final World world = cluster.world();

@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * In a calm world no update or rollback ever leaves fewer slots served than its order and parallelism promise. What counts is
- * what users meet: a process that runs, and that every node sends traffic to.
+ * Without faults, no update or rollback leaves fewer slots serving than its order and parallelism guarantee. A slot is
+ * serving if its process runs and every node routes traffic to it.
  */
 final class EnoughServing implements Invariant {
     private final TreeMap<String, Promise> promises = new TreeMap<>();
 
-    /** Fewer tasks that were asked for count also when a rollback takes that back in the same transaction. */
+    /** A scale-down counts even if a rollback reverts it in the same transaction. */
     @Override
     public void committed(World world, List<Change> changes) {
         for (var change : changes) {
@@ -40,7 +40,7 @@ final class EnoughServing implements Invariant {
                 continue;
             }
             if (service.stopped()) {
-                promises.remove(service.name()); // Nobody counts on it until it has come up again.
+                promises.remove(service.name()); // Nothing is guaranteed until the service is up again.
                 continue;
             }
             var slots = new TreeSet<Slot>();
@@ -55,7 +55,7 @@ final class EnoughServing implements Invariant {
             }
             int serving = slots.size();
             if (!promises.containsKey(service.name()) && serving < replicas) {
-                continue; // The first deploy is not over.
+                continue; // The first deploy has not finished.
             }
             var promise = promises.computeIfAbsent(service.name(), _ -> new Promise(replicas));
             int floor = promise.floor(world, service, replicas);

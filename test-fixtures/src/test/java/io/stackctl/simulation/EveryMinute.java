@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** The one timetable that these worlds know. */
+/** The only cron schedule that the simulation supports. */
 final class EveryMinute implements Timetable {
     static final String CRON = "* * * * *";
 

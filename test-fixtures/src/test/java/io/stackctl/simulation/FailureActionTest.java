@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What {@code deploy --on-failure} makes of an update that fails, whatever the service's own update says. */
+/** Checks that {@code deploy --on-failure} overrides the service's own failure action. */
 class FailureActionTest {
     private static final int REPLICAS = 4;
 
@@ -117,7 +117,7 @@ class FailureActionTest {
         return world.state.spec(world.service("web").orElseThrow()).container().image();
     }
 
-    /** Slots that have a task of the service's version. */
+    /** Counts the slots that have a task of the service's current version. */
     private long newTasks() {
         var service = world.service("web").orElseThrow();
         return world.tasks().stream()

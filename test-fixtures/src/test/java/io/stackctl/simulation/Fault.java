@@ -1,6 +1,6 @@
 package io.stackctl.simulation;
 
-/** What the world lets happen. Each is counted, so that a run shows that it met them all. */
+/** The faults and events that the simulation injects. Each is counted to prove that a run covered them all. */
 enum Fault {
     LEADER_CHANGE,
     LEADER_CHANGE_IN_UPDATE,

@@ -2,7 +2,7 @@ package io.stackctl.simulation;
 
 import io.stackctl.spec.ServiceSpec;
 
-/** What a container does is written in the name of its image. */
+/** Derives a container's behavior from the name of its image. */
 final class Images {
     /** A command whose one argument replaces the image's name. */
     static final String COMMAND = "behave";
@@ -17,7 +17,7 @@ final class Images {
                 : name(spec.container().image());
     }
 
-    /** Without the registry. */
+    /** Returns the image name without its registry. */
     static String name(String image) {
         return image.substring(image.indexOf('/') + 1);
     }

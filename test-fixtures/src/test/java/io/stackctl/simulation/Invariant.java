@@ -8,9 +8,11 @@ import io.stackctl.cluster.TaskKey;
 import java.util.List;
 import java.util.Optional;
 
-/** Something that must always hold. It looks at what interests it, and throws a {@link Violation}. */
+/**
+ * A property that must always hold. An implementation overrides the hooks that it needs and throws a {@link Violation}.
+ */
 interface Invariant {
-    /** A component wrote a task; {@code state} has all that was written up to then. */
+    /** A component wrote a task. {@code state} includes all writes up to that point. */
     default void changed(World world, String who, ClusterState state, Optional<Task> was, Task is) {}
 
     /** A component removed a task. */
@@ -19,13 +21,13 @@ interface Invariant {
     /** An agent is about to start a process. */
     default void beforeStart(World world, NodeId node, TaskKey task) {}
 
-    /** A transaction is in the log; the world has the state after it. */
+    /** A transaction was committed, and the world has the resulting state. */
     default void committed(World world, List<Change> changes) {}
 
     /** The state has changed. */
     default void afterCommit(World world) {}
 
-    /** Something happened, and the leader has had its turn. */
+    /** An event was processed, and the leader has had its turn. */
     default void afterStep(World world) {}
 
     /** The faults stopped long ago. */

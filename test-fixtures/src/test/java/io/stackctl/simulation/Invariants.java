@@ -3,9 +3,9 @@ package io.stackctl.simulation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Everything that must hold. Some remember what they saw, so each world gets its own. */
+/** Creates the invariants. Some are stateful, so each simulation gets new instances. */
 final class Invariants {
-    /** Some are too dear for each world: one world in so many has them. */
+    /** Expensive invariants run in one simulation out of this many. */
     private static final int DEAR = 64;
 
     private Invariants() {}

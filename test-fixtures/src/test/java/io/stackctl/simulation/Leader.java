@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The control loop as far as the reconciler is concerned: reports and requests in, one transaction out, and again. */
+/** The simulated control loop: it turns reports and requests into transactions by running the reconciler. */
 final class Leader {
-    /** Ticks that one instant may take; more means that it does not settle. */
+    /** The most ticks allowed at one instant. More means that the reconciler does not converge. */
     private static final int TICKS = 40;
 
     private record Report(NodeId node, TaskKey task, Phase phase) {}
@@ -47,12 +47,12 @@ final class Leader {
     private Optional<NodeLag> lag = Optional.empty();
     private int lastId;
     private Instant wakeAt = Instant.MAX;
-    /** Something came in, or this leader is new. */
+    /** Whether input has arrived or the leader has changed since the last turn. */
     private boolean news = true;
-    /** What the next turn would have written does not become part of the log. */
+    /** Whether the next turn's proposal is lost instead of committed. */
     private boolean losesNext;
 
-    /** {@code looksTwice}: each tick is computed without the memo as well, and both are compared. */
+    /** If {@code looksTwice} is set, each tick also runs without the memo, and the results are compared. */
     Leader(World world, Optional<PlantedBug> bug, boolean looksTwice) {
         this.world = world;
         this.bug = bug;
@@ -72,7 +72,7 @@ final class Leader {
         news = true;
     }
 
-    /** Something came from the node. */
+    /** Records contact with the node. */
     void hears(NodeId node) {
         heard.put(node, world.now);
     }
@@ -81,7 +81,7 @@ final class Leader {
         return applied.getOrDefault(node, Revision.ZERO);
     }
 
-    /** For worlds in which nodes may fall behind: in the others its alarms would only make the run longer. */
+    /** Enables out-of-sync detection. In simulations where nodes never stall, its timers would only slow the run. */
     void watchLag() {
         lag = Optional.of(new NodeLag(node ->
                 Optional.ofNullable(world.agents.get(node)).filter(Agent::up).map(_ -> appliedBy(node))));
@@ -92,12 +92,12 @@ final class Leader {
         news = true;
     }
 
-    /** The state with what was asked for and is not in the log yet. */
+    /** Returns the state with the pending requests applied. */
     ClusterState asked() {
         return world.state.with(requests);
     }
 
-    /** For a world that begins with stored state, whose ids came from the same sequence. */
+    /** Skips the IDs that a stored state may already have taken from the same sequence. */
     void skipIds() {
         lastId += 10_000;
     }
@@ -106,7 +106,7 @@ final class Leader {
         return "o%05d".formatted(++lastId);
     }
 
-    /** Another manager takes over: it knows the state and nothing else. */
+    /** Fails over to a new leader, which knows only the replicated state. */
     void change() {
         world.coverage.hit(Fault.LEADER_CHANGE);
         for (var service : world.state.services()) {
@@ -125,7 +125,7 @@ final class Leader {
         world.agents.values().forEach(agent -> world.after(world.between(100, 2_000), agent::announce));
     }
 
-    /** Does nothing if nothing came in and it is not time; says whether it did something. */
+    /** Runs the control loop if there is new input or a timer is due, and returns whether it ran. */
     boolean turn() {
         if (!news && world.now.isBefore(wakeAt)) {
             return false;
@@ -209,7 +209,7 @@ final class Leader {
         return new Observed(world.now, since, sights, new EveryMinute());
     }
 
-    /** With the memo and without it the same comes out. */
+    /** Checks that a tick gives the same result with and without the memo. */
     private Tick compared(ClusterState state, Observed observed) {
         int before = lastId;
         var full = StageTrace.tick(state, observed, this::newId, this::compare);
@@ -220,7 +220,7 @@ final class Leader {
         lastId = after;
         Violation.unless(
                 full.changes().equals(quick.changes()),
-                "the memo comes to other changes: %s instead of %s",
+                "the memo produces different changes: %s instead of %s",
                 quick.changes(),
                 full.changes());
         Violation.unless(
@@ -228,7 +228,7 @@ final class Leader {
         return full;
     }
 
-    /** Shows what one component did to each task. */
+    /** Reports one component's task changes to the invariants. */
     @SuppressWarnings("ReferenceEquality") // Untouched tables are the same object.
     private void compare(String who, ClusterState before, ClusterState after) {
         if (!traced || before.tasks() == after.tasks()) {

@@ -18,16 +18,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * When the task of a lost node is replaced, if its service has a lease. That it never runs twice, each world checks by
- * itself: {@link LeasedOnce}.
+ * Tests when a leased task on a lost node is replaced. {@link LeasedOnce} checks in every simulation that it never runs
+ * twice.
  */
 class LeaseTest {
-    /** Nothing goes wrong by chance, but heartbeats count. */
+    /** No random faults, but leases depend on heartbeats. */
     private static final Weather CLEAR = new Weather(0, 0, 0, 1e-12);
 
     private static final Duration STEP = Duration.ofMillis(100);
     private static final Duration DOWN = Duration.ofSeconds(5);
-    /** Since the last heartbeat of a node that was lost just now. */
+    /** The longest time since the last heartbeat of a node that was just lost. */
     private static final Duration SILENCE = Duration.ofMillis(1_500);
 
     private final World world = new World(7, new Coverage(), Optional.empty());
@@ -86,7 +86,7 @@ class LeaseTest {
                         !entry.getKey().equals(task) && entry.getValue().live());
     }
 
-    /** How long it takes until a task that is not this one is started; fails after two minutes. */
+    /** Returns the time until a different task starts. Fails after two minutes. */
     private Duration untilStartedElsewhere(TaskKey task) {
         var begin = world.now;
         while (!startedElsewhere(task)) {

@@ -7,7 +7,7 @@ import io.stackctl.cluster.TaskKey;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** No two processes of a slot with a lease, wherever they are: also on nodes that were lost, or removed. */
+/** A slot with a lease never has two processes, even counting nodes that were lost or removed. */
 final class LeasedOnce implements Invariant {
     private static final String WAITS = "until its lease expires";
 

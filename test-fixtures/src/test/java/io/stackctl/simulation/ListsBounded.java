@@ -5,7 +5,7 @@ import io.stackctl.cluster.Slot;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A crash loop does not grow the state: a slot keeps its history and what is still on its way out. */
+/** A crash loop does not grow the state: a slot keeps no more ended tasks than the task history limit. */
 final class ListsBounded implements Invariant {
     private record Line(ServiceId service, Slot slot) {}
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The node of a new task is lost, for good, before it takes over from the old one. */
+/** Tests permanently losing the node of a new task before that task replaces the old one. */
 class LostSuccessorTest {
     private static final Duration STEP = Duration.ofMillis(100);
 

@@ -21,7 +21,7 @@ final class ManualChanges {
     /** Services that were ever changed manually: a rollback need not bring them to a file's version. */
     final SortedSet<String> everChanged = new TreeSet<>();
 
-    /** The operator asked for something else for the service. */
+    /** Forgets the manual changes to a service that a later command has overridden. */
     void override(String service) {
         replicas.remove(service);
         images.remove(service);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code service rm} followed by {@code abort}. */
+/** Tests {@code service rm} followed by {@code abort}. */
 class ManualRemovalTest {
     private final ReleaseSteps steps = new ReleaseSteps(OperatorScenario.ofNodes(1));
 

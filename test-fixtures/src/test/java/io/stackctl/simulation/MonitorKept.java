@@ -8,7 +8,7 @@ import io.stackctl.spec.Rollout;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** In a calm world, no rollout counts as done before each of its tasks has run for the time it was to be watched. */
+/** Without faults, a rollout finishes only after each of its tasks has run for the monitor period. */
 final class MonitorKept implements Invariant {
     private final Map<ServiceId, Service> before = new TreeMap<>();
 
@@ -34,7 +34,7 @@ final class MonitorKept implements Invariant {
         for (var task : world.state.tasks().of(service.id())) {
             Violation.unless(
                     !made(service, rolling, task) || watched(world, policy, task),
-                    "%s is done after %s, and its task ran only from then: %s",
+                    "%s finished %s before the monitor period of this task ended: %s",
                     service.name(),
                     rolling,
                     task);
@@ -48,7 +48,7 @@ final class MonitorKept implements Invariant {
                 && task.staying();
     }
 
-    /** One that failed before is counted, and not watched again; one whose run by a timetable ended well is past that. */
+    /** A slot that already failed is not monitored again, nor is a periodic task whose run succeeded. */
     private static boolean watched(World world, Rollout policy, Task task) {
         return task.attempts().early() > 0
                 || task.rests(world.now)

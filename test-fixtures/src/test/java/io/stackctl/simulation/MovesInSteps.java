@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Tasks that serve and move for the sake of balance are replaced as many at a time as an update of their service replaces. */
+/** Rebalancing replaces no more serving tasks at a time than the service's update parallelism. */
 final class MovesInSteps implements Invariant {
     @Override
     public void committed(World world, List<Change> changes) {

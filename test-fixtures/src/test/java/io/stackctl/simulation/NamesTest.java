@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which tasks a service's name leads to. */
+/** Tests which tasks a service name resolves to. */
 class NamesTest {
     private final CalmCluster cluster = CalmCluster.ofTwoNodes(5);
     private final World world = cluster.world();
@@ -75,7 +75,7 @@ class NamesTest {
         assertThat(names()).containsOnlyKeys("blog_db", "db", "tasks.blog_db", "tasks.db");
     }
 
-    /** Its process ended with its engine. */
+    /** Reports that the task's process died with its engine. */
     private void halt(Task task) {
         world.leader.request(new Change.PutTask(task.reporting(task.status().halt())));
         run(Duration.ofSeconds(1));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node has its session, and its names and ports do not follow. */
+/** Tests a node that stays connected while its DNS and load balancing are out of sync. */
 class NodeBehindTest {
     private static final NodeId GOOD = new NodeId("n0");
     private static final NodeId STALLED = new NodeId("n1");

@@ -4,7 +4,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Slot;
 import java.util.TreeMap;
 
-/** In a calm world, a rollout to a good image has no more slots in work than its parallelism. */
+/** Without faults, a rollout to a good image replaces no more slots at a time than its parallelism. */
 final class NotTooManyAtOnce implements Invariant {
     @Override
     public void afterCommit(World world) {
@@ -32,7 +32,11 @@ final class NotTooManyAtOnce implements Invariant {
             }
             long inWork = slots.values().stream().filter(count -> count > 1).count();
             Violation.unless(
-                    inWork <= policy.parallelism(), "%s has %s slots in work: %s", service.name(), inWork, rolling);
+                    inWork <= policy.parallelism(),
+                    "%s is replacing %s slots at a time: %s",
+                    service.name(),
+                    inWork,
+                    rolling);
         }
     }
 }

@@ -5,8 +5,8 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 
 /**
- * A process starts only when that of its forerunner has ended, wherever it was. The exception is a forerunner on a node
- * that was lost: nobody could know.
+ * A process starts only after its predecessor has exited, unless the predecessor's node is down and its state is
+ * unknown.
  */
 final class OneProcessPerSlot implements Invariant {
     @Override

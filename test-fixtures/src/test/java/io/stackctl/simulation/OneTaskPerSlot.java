@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A slot has one task that may run, but for the overlap of start-first; and never more than one waiting behind it. */
+/** A slot has one task that may run, except during a start-first overlap, and at most one waiting replacement. */
 final class OneTaskPerSlot implements Invariant {
     @Override
     public void afterCommit(World world) {

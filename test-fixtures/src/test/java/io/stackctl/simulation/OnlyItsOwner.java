@@ -7,7 +7,10 @@ import io.stackctl.cluster.Task;
 import java.util.Optional;
 import java.util.Set;
 
-/** The table of who may write what. Source: Docker's model of tasks, with our stages for its components. */
+/**
+ * Only the responsible component writes each task field. Based on Docker's task model, with the reconciler's stages as
+ * components.
+ */
 final class OnlyItsOwner implements Invariant {
     private static final Set<String> CREATE = Set.of("Evacuator", "Restarter", "Replicator", "Updater");
     private static final Set<String> END =
@@ -34,7 +37,11 @@ final class OnlyItsOwner implements Invariant {
         }
         if (was.desired() != is.desired()) {
             boolean starts = is.desired().compareTo(Desired.COMPLETE) <= 0;
-            allowed(starts ? who.equals("Starter") : END.contains(who), who, "wants " + is.desired() + " of", is);
+            allowed(
+                    starts ? who.equals("Starter") : END.contains(who),
+                    who,
+                    "set desired state " + is.desired() + " on",
+                    is);
         }
         if (!was.serving().equals(is.serving())) {
             allowed(ROUTE.contains(who), who, "routed", is);
@@ -50,7 +57,7 @@ final class OnlyItsOwner implements Invariant {
     @Override
     public void removed(World world, String who, Task task) {
         allowed(who.equals("Reaper") && !task.wanted(), who, "removed", task);
-        allowed(!task.alive() || task.node().isEmpty(), who, "removed while it lives", task);
+        allowed(!task.alive() || task.node().isEmpty(), who, "removed the live task", task);
     }
 
     private static void allowed(boolean allowed, String who, String what, Task task) {

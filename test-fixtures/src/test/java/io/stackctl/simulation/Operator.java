@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Carries out commands as the CLI does, and tells the model of each stack what was accepted. */
+/** Runs commands as the CLI does, and informs each stack's model of the accepted ones. */
 final class Operator {
     private final World world;
     private final Handlers handlers;
@@ -55,7 +55,7 @@ final class Operator {
         return handlers.refusal();
     }
 
-    /** How the last wait for the stack ended; empty while it goes on. */
+    /** Returns the result of the last wait for the stack, or empty while the wait is in progress. */
     Optional<Verdict> verdict(String stack) {
         return model(stack).verdict;
     }

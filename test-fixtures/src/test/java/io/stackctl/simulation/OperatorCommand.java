@@ -55,6 +55,6 @@ sealed interface OperatorCommand {
 
     record ChangeLeader() implements OperatorCommand {}
 
-    /** The simulator's faults, for that long. */
+    /** Injects faults for the given time. */
     record Faults(int seconds) implements OperatorCommand {}
 }

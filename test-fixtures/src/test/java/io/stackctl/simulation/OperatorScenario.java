@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Runs an operator's script on a fresh cluster, lets the cluster come to rest, and removes everything. */
+/** Runs an operator's script on a fresh cluster, waits for the cluster to converge, and removes everything. */
 final class OperatorScenario {
     static final long NODE_MEMORY = 1_000;
 
@@ -55,7 +55,7 @@ final class OperatorScenario {
         operator = new Operator(world);
     }
 
-    /** Throws a {@link Violation} if the cluster breaks a promise. */
+    /** Throws a {@link Violation} if an invariant fails. */
     static World run(long seed, List<OperatorCommand> script, Coverage coverage) {
         var scenario = new OperatorScenario(seed, coverage);
         if (script.stream().anyMatch(OperatorCommand.RemoveObject.class::isInstance)) {
@@ -120,7 +120,7 @@ final class OperatorScenario {
         while (quietPeriods < 2) {
             Violation.unless(
                     world.now.isBefore(limit),
-                    "the cluster does not come to rest: %s",
+                    "the cluster does not converge: %s",
                     world.now.isBefore(limit) ? List.of() : progress());
             var start = world.now;
             world.settle(Duration.ofSeconds(4));

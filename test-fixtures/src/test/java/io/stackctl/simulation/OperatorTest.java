@@ -81,7 +81,7 @@ class OperatorTest {
         }
     }
 
-    /** Where it was thrown. */
+    /** Returns the source location that threw the exception. */
     private static String kind(RuntimeException e) {
         return Stream.of(e.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith("io.stackctl")

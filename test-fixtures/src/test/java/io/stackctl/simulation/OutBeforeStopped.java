@@ -7,7 +7,10 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import java.util.Optional;
 
-/** A task that served is told to stop only after every node that is neither lost nor behind took it out, or had its time to. */
+/**
+ * A serving task is stopped only after every connected, in-sync node has removed it from load balancing, or the
+ * deadline has passed.
+ */
 final class OutBeforeStopped implements Invariant {
     @Override
     public void changed(World world, String who, ClusterState state, Optional<Task> before, Task is) {
@@ -22,7 +25,7 @@ final class OutBeforeStopped implements Invariant {
             case Serving.In _ ->
                 Violation.unless(
                         is.serving() instanceof Serving.In || is.serving() instanceof Serving.Leaving,
-                        "%s took out in one step: %s",
+                        "%s removed a task from load balancing in one step: %s",
                         who,
                         is);
             case Serving.Leaving(var since, var deadline, var _) -> {

@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** In a calm world, a rollout that is paused leaves alone what served when it was, and works. */
+/** Without faults, a paused rollout does not replace the healthy tasks that were serving when it paused. */
 final class PausedStays implements Invariant {
     private record Pause(Service service, SortedSet<TaskKey> serving) {}
 
@@ -36,14 +36,17 @@ final class PausedStays implements Invariant {
                 var task = world.state.tasks().get(key);
                 Violation.unless(
                         task.isPresent() && !task.get().going() && task.get().serving() instanceof Serving.In,
-                        "%s is paused, and yet goes on: %s",
+                        "%s is paused, but replaces a task: %s",
                         service.name(),
                         task);
             }
         }
     }
 
-    /** What was begun before the pause may still take over, as with Docker; this is about what never can. */
+    /**
+     * As in Docker, a replacement started before the pause may still take over. Only images that never start are
+     * checked.
+     */
     private static boolean comesUp(World world, Service service) {
         var image = world.state.spec(service).container().image();
         return Images.good(image) || Images.crashes(image) || Images.ends(image);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Services that do their work, end well, and are started again after an hour: the swarm way to say cron. */
+/** Tests services that exit successfully and restart after an hour, swarm mode's substitute for cron. */
 class PeriodicTest {
     private static final int REPLICAS = 2;
     private static final Duration SOON = Duration.ofMinutes(2);

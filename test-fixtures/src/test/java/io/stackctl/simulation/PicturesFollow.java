@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Pictures that follow transaction after transaction are those that a manager makes anew from the whole state, and those that
- * nodes have who are told only what changed. Looked at every few transactions, for making them anew is dear.
+ * The incrementally updated desired node state equals a full rebuild, on the manager and on agents that receive only
+ * deltas. Checked every few transactions, because rebuilding is expensive.
  */
 final class PicturesFollow implements Invariant {
     private static final int EVERY = 8;
@@ -48,12 +48,17 @@ final class PicturesFollow implements Invariant {
         for (var node : world.state.nodes()) {
             var is = followed.orElse(anew).picture(node.id());
             var should = anew.picture(node.id());
-            Violation.unless(is.equals(should), "the picture of %s is %s, made anew %s", node.id(), is, should);
+            Violation.unless(
+                    is.equals(should),
+                    "the desired state of node %s is %s, but a rebuild gives %s",
+                    node.id(),
+                    is,
+                    should);
             tell(node.id(), should);
         }
     }
 
-    /** An agent that knows only fields of the first format has the same names, and the same tasks behind each published port. */
+    /** An agent that supports only format 1 gets the same DNS names and the same backends for each published port. */
     private void tellOlder(NodeId node, Optional<NodePicture> before, NodePicture picture) throws DecodeException {
         var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.between(old, picture)))
                 .orElseGet(() -> DesiredNodeStateCodec.toMessage(picture))
@@ -64,14 +69,14 @@ final class PicturesFollow implements Invariant {
         Violation.unless(
                 serviceNames(heard).equals(serviceNames(picture))
                         && behindPorts(heard).equals(behindPorts(picture)),
-                "%s, which is older, was told %s, and understands %s",
+                "older node %s was sent %s, but decoded %s",
                 node,
                 picture,
                 heard);
         toldOlder.put(node, heard);
     }
 
-    /** The zones without their hosts, which came with format 6. */
+    /** Returns the zones without their hosts, which were added in format 6. */
     private static SortedMap<NetworkId, DnsZone> serviceNames(NodePicture picture) {
         var zones = new TreeMap<>(picture.zones());
         zones.replaceAll((_, zone) -> new DnsZone(zone.names()));
@@ -85,7 +90,7 @@ final class PicturesFollow implements Invariant {
                 .toList();
     }
 
-    /** As an agent hears it: at first the whole, then what changed. */
+    /** Sends the state as an agent receives it: in full at first, then as deltas. */
     private void tell(NodeId node, NodePicture picture) {
         var before = Optional.ofNullable(told.get(node));
         var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.inDetail(old, picture)))
@@ -94,11 +99,11 @@ final class PicturesFollow implements Invariant {
                 .build();
         try {
             var heard = DesiredNodeStateCodec.fromMessage(message, node, before);
-            Violation.unless(heard.equals(picture), "%s was told %s, and understands %s", node, picture, heard);
+            Violation.unless(heard.equals(picture), "%s was sent %s, but decoded %s", node, picture, heard);
             told.put(node, heard);
             tellOlder(node, before, picture);
         } catch (DecodeException e) {
-            throw new Violation(node + " does not understand what it is told: " + e);
+            throw new Violation(node + " cannot decode its desired state: " + e);
         }
     }
 }

@@ -33,12 +33,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /*
- * The reconciler has no switch for tests. A bug is put back by showing it a state that hides what the mistaken code did
- * not look at, and by setting right in its answer what it was deceived about.
+ * The reconciler has no test switches. A bug is reintroduced by hiding from the reconciler the state that the buggy
+ * code ignored, and then undoing that distortion in its output.
  */
-/** Mistakes that were made once. The simulation must find each of them. */
+/** Known bugs that the simulation must detect. */
 enum PlantedBug {
-    /** A slot that failed stays in the rollout's window for ever, and no other gets its turn. */
+    /** A failed slot counts toward the rollout's parallelism forever, blocking the other slots. */
     FAILED_SLOT_KEEPS_ITS_PLACE {
         @Override
         Task seen(ClusterState state, Task task) {
@@ -62,7 +62,7 @@ enum PlantedBug {
                             spec.pace().lease()));
         }
     },
-    /** A new task that runs beside the old one waits for it, as if it had named it, and the old one for the new one. */
+    /** With start-first, the new task and the old task wait for each other. */
     START_FIRST_WAITS_FOR_THE_OLD {
         @Override
         Task seen(ClusterState state, Task task) {
@@ -106,14 +106,14 @@ enum PlantedBug {
             }
         }
     },
-    /** Two tasks of one slot that were born at the same instant: neither is the older one. */
+    /** Two tasks of a slot are created at the same instant, so neither is older. */
     BORN_AT_THE_SAME_INSTANT {
         @Override
         Task seen(ClusterState state, Task task) {
             return Twisted.with(task, task.version(), new Birth(Revision.ZERO, 0), task.notBefore(), task.attempts());
         }
     },
-    /** A task counts as in, and as out, as soon as it is written, whatever the nodes have applied. */
+    /** A load balancer change counts as applied as soon as it is committed, whatever the nodes have reported. */
     RUNNING_COUNTS_AS_SERVING {
         @Override
         Observed seen(ClusterState state, Observed observed) {
@@ -125,7 +125,7 @@ enum PlantedBug {
             return new Observed(observed.now(), observed.since(), sights, observed.timetable());
         }
     },
-    /** Nobody counts restarts. */
+    /** Restarts are not counted. */
     RESTARTS_WITHOUT_A_CAP {
         @Override
         Task seen(ClusterState state, Task task) {
@@ -139,7 +139,7 @@ enum PlantedBug {
             return Twisted.with(spec, Twisted.oneMore(spec.update()), Twisted.oneMore(spec.rollback()), spec.pace());
         }
     },
-    /** All tasks that move for the sake of balance go at once. */
+    /** Rebalancing moves all tasks at once. */
     BALANCE_WITHOUT_STEPS {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
@@ -154,14 +154,14 @@ enum PlantedBug {
             return Twisted.with(spec, spec.update(), spec.rollback(), pace);
         }
     },
-    /** A new leader believes that a node it never heard of has been silent for long. */
+    /** A new leader assumes that a node that has not contacted it yet has been silent for a long time. */
     LEASE_COUNTED_FROM_BEFORE_THE_ELECTION {
         @Override
         Observed seen(ClusterState state, Observed observed) {
             return new Observed(observed.now(), Instant.EPOCH, observed.nodes(), observed.timetable());
         }
     },
-    /** A rollout is done as soon as all tasks serve, however long they were to be watched. */
+    /** A rollout finishes as soon as all tasks are serving, ignoring the monitor period. */
     MONITOR_CUT_SHORT {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
@@ -172,7 +172,7 @@ enum PlantedBug {
                     spec.pace());
         }
     },
-    /** The next slot's turn comes as soon as the one before serves, whatever the delay. */
+    /** The next slot is updated as soon as the previous one is serving, ignoring the delay. */
     DELAY_CUT_SHORT {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
@@ -191,7 +191,7 @@ enum PlantedBug {
                     spec, Twisted.stopFirst(spec.update()), Twisted.stopFirst(spec.rollback()), spec.pace());
         }
     },
-    /** A pause holds until the next tick looks for slots that were left out. */
+    /** A pause lasts only until the next tick looks for outdated slots. */
     PAUSE_FORGOTTEN {
         @Override
         Service seen(Service service) {
@@ -205,21 +205,21 @@ enum PlantedBug {
             return service.started(service.progress(), service.updatedAt());
         }
     },
-    /** A canary is watched, and then the update goes on by itself. */
+    /** An update continues past its canary without being promoted. */
     CANARY_FORGOTTEN {
         @Override
         Service seen(Service service) {
             return service.withCanary(Optional.empty());
         }
     },
-    /** A deploy goes on as soon as what it needs before has been told to run. */
+    /** A deploy continues as soon as its pre-deploy command has been started. */
     PRE_DEPLOY_NOT_WAITED_FOR {
         @Override
         Service seen(Service service) {
             return service.preDeploy() ? service.with(Progress.SETTLED) : service;
         }
     },
-    /** The time of the next run is not noted with the run that begins. */
+    /** Starting a scheduled run does not record the time of the next run. */
     TURN_TAKEN_TWICE {
         @Override
         void answer(ClusterState state, Ids ids, List<Change> changes) {
@@ -242,14 +242,14 @@ enum PlantedBug {
                     : spec;
         }
     },
-    /** Nothing waits for what it depends on. */
+    /** Dependencies are not waited for. */
     DEPENDENCIES_FORGOTTEN {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
             return Twisted.with(spec, spec.update(), spec.rollback(), spec.pace(), Optional.empty());
         }
     },
-    /** A stack that goes back leaves all services where they are but the one that failed. */
+    /** A stack rollback restores only the service that failed. */
     STACK_GOES_BACK_IN_PART {
         @Override
         void answer(ClusterState state, Ids ids, List<Change> changes) {
@@ -261,7 +261,7 @@ enum PlantedBug {
                     && service.progress() instanceof Progress.Rolling);
         }
     },
-    /** The addresses of services count as free: a task gets one. */
+    /** A service's virtual IP is treated as free and is allocated to a task. */
     SERVICE_ADDRESS_GIVEN_TO_A_TASK {
         @Override
         void answer(ClusterState state, Ids ids, List<Change> changes) {
@@ -285,7 +285,7 @@ enum PlantedBug {
                     .orElse(given.address());
         }
     },
-    /** A service takes its addresses along wherever it goes, and never gives one back. */
+    /** A service never releases the virtual IPs of networks that it has left. */
     SERVICE_ADDRESS_NEVER_GIVEN_BACK {
         @Override
         void answer(ClusterState state, Ids ids, List<Change> changes) {
@@ -302,7 +302,7 @@ enum PlantedBug {
             return kept;
         }
     },
-    /** Who waits for four tasks looks at the slots 1 to 4, whichever the cluster has kept. */
+    /** A client that waits for four tasks checks slots 1 to 4, whichever slots the cluster has kept. */
     SLOTS_COUNTED_FROM_ONE {
         @Override
         StackStatus seen(StackStatus told) {
@@ -339,12 +339,12 @@ enum PlantedBug {
 
     void answer(ClusterState state, Ids ids, List<Change> changes) {}
 
-    /** What a client is told, as it looks at it. */
+    /** Returns the status as a client with this bug sees it. */
     StackStatus seen(StackStatus told) {
         return told;
     }
 
-    /** What the reconciler with this bug in it would do. */
+    /** Runs a tick as a reconciler with this bug would. */
     Tick tick(ClusterState state, Observed observed, Ids ids, StageTrace.Listener listener) {
         var shown = state;
         for (var key : state.specs().keys().toList()) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The simulation proves itself: it finds mistakes that are known to be there. */
+/** Validates the simulation by checking that it detects known bugs. */
 @Tag("simulation")
 class PlantedBugTest {
     private static final int SEEDS = 2_000;

@@ -8,7 +8,7 @@ import io.stackctl.cluster.StackRevision;
 import java.util.List;
 import java.util.Optional;
 
-/** The services of a revision change only when all that runs before it has ended well. */
+/** A revision changes its services only after all its pre-deploy commands have succeeded. */
 final class PreDeployFirst implements Invariant {
     private ClusterState before = ClusterState.EMPTY;
 
@@ -39,7 +39,7 @@ final class PreDeployFirst implements Invariant {
             for (var task : world.state.tasks().of(service.id())) {
                 ended |= task.phase() == Phase.COMPLETE;
             }
-            Violation.unless(ended, "%s has not ended well, and the rest changes", service);
+            Violation.unless(ended, "services changed before %s succeeded", service);
         }
     }
 }

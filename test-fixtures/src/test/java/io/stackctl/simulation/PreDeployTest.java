@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What runs before a deploy changes anything, such as a migration. */
+/** Tests pre-deploy commands, such as migrations. */
 class PreDeployTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
@@ -90,14 +90,16 @@ class PreDeployTest {
                         Verdict.RolledBack.class,
                         back -> assertThat(back.why())
                                 .contains("revision 2 failed: service demo_web-pre-deploy: 1 task failed to start"));
-        assertThat(tasks("demo_web-pre-deploy")).as("it stays for its output").hasSize(1);
+        assertThat(tasks("demo_web-pre-deploy"))
+                .as("the task is kept for its logs")
+                .hasSize(1);
 
         assertThat(requests.release(List.of(web("good:1", 2), mail("good:3")))).isEmpty();
         run(SOON);
         assertThat(image("demo_mail")).isEqualTo("good:3");
         assertThat(verdict()).isInstanceOf(Verdict.Converged.class);
         assertThat(world.service("demo_web-pre-deploy"))
-                .as("nothing of it is left after the next deploy")
+                .as("the next deploy removes the job")
                 .isEmpty();
     }
 

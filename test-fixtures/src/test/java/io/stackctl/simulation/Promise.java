@@ -5,10 +5,12 @@ import io.stackctl.cluster.Service;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
 
-/** How many tasks of a service its users may count on, while updates come and go. */
+/** Tracks the minimum number of serving tasks that a service guarantees across updates. */
 final class Promise {
     private int tasks;
-    /** The most that the rollouts since the service was last whole may cost together: each starts where another left off. */
+    /**
+     * The most tasks that the rollouts since the service was last at full strength may take out of service together.
+     */
     private int missing;
 
     Promise(int tasks) {
@@ -31,9 +33,9 @@ final class Promise {
         return tasks - missing;
     }
 
-    /** With a good image, all of it once is all of it from then on. */
+    /** Once all replicas serve with a good image, the full count is guaranteed again. */
     void serving(World world, Service service, int staying, int replicas) {
-        // What was begun before a pause is brought to its end.
+        // Replacements started before a pause are completed.
         boolean rolls = service.progress() instanceof Progress.Rolling
                 || (service.progress() instanceof Progress.Paused paused && paused.asked());
         if (staying >= replicas) {

@@ -9,8 +9,8 @@ import io.stackctl.cluster.Task;
 import java.util.Optional;
 
 /**
- * A program is let start only when the nodes that share a network with it send packets for it to the right node, or had their
- * time to learn of it.
+ * A task starts only after the nodes on its networks know which node it is on, or the acknowledgment timeout has
+ * passed.
  */
 final class ReachedBeforeStart implements Invariant {
     @Override
@@ -30,7 +30,7 @@ final class ReachedBeforeStart implements Invariant {
                                 || World.down(state, node)
                                 || state.nodes().get(node).orElseThrow().behind()
                                 || knows(world, node, is),
-                        "%s lets a task start, and %s does not know where it is: %s",
+                        "%s starts a task before %s knows its location: %s",
                         who,
                         node,
                         is);

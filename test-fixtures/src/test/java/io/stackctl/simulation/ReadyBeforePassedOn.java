@@ -6,7 +6,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Task;
 import java.util.Optional;
 
-/** Other nodes send to a task with published ports only when its own node takes what they pass on for it. */
+/** The routing mesh sends traffic to a task only after the task's node is ready to accept it. */
 final class ReadyBeforePassedOn implements Invariant {
     @Override
     public void changed(World world, String who, ClusterState state, Optional<Task> before, Task is) {

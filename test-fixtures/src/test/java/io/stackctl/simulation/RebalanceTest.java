@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node that came back gets tasks of others when somebody asks for that, in the steps of an update. */
+/** Checks that a rebalance moves tasks to a returned node at the pace of a rolling update. */
 class RebalanceTest {
     private static final int REPLICAS = 6;
     private static final Duration STEP = Duration.ofMillis(100);

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manual's table of operations is the one that the planners use. */
+/** Checks that the table of operations in the manual matches the one that the planners use. */
 class ReleaseTableTest {
     @Test
     void theManualHasEveryOperationInEveryState() throws IOException {
@@ -35,7 +35,7 @@ class ReleaseTableTest {
                         .toList());
     }
 
-    /** Without the first, which names the operation. */
+    /** Returns the cells after the first, which names the operation. */
     private static List<String> cells(String row) {
         return Stream.of(row.split("\\|", 0)).skip(2).map(String::strip).toList();
     }

@@ -41,7 +41,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What users ask of the cluster, as changes. */
+/** Turns user requests into state changes. */
 final class Requests {
     static final String STACK_NAME = "demo";
 
@@ -57,7 +57,7 @@ final class Requests {
         world.leader.request(new Change.PutStack(new Stack(stack, STACK_NAME, List.of(), false)));
     }
 
-    /** A stack of the same name, beside the one that is on its way out. */
+    /** Creates a stack with the same name as the one being removed. */
     void createStackAnew() {
         stack = new StackId(world.leader.newId());
         createStack();
@@ -67,12 +67,12 @@ final class Requests {
         return stack;
     }
 
-    /** The cluster chooses its range, and nobody reads it between nodes. */
+    /** Creates an encrypted network with an automatically allocated subnet. */
     void createEncryptedNetwork(String name) {
         createNetwork(name, Optional.empty(), Map.of("encrypted", ""));
     }
 
-    /** {@code subnet}: the user's own range, or the cluster's choice. */
+    /** If {@code subnet} is empty, the cluster allocates one. */
     void createNetwork(String name, Optional<String> subnet) {
         createNetwork(name, subnet, Map.of());
     }
@@ -95,12 +95,12 @@ final class Requests {
                 false)));
     }
 
-    /** Creates the service, or moves it to the spec. */
+    /** Creates the service, or updates it to the spec. */
     void deploy(ServiceSpec spec) {
         deploy(spec, Optional.empty());
     }
 
-    /** {@code canary}: how many slots may move before the user says that it may go on. */
+    /** {@code canary} is the number of slots to update before waiting for a promotion. */
     void deploy(ServiceSpec spec, Optional<Integer> canary) {
         var live = world.service(spec.name());
         if (live.isEmpty()) {
@@ -140,29 +140,29 @@ final class Requests {
                         service.moved(next, progress, world.now).withCanary(replaces ? canary : service.canary())));
     }
 
-    /** What was asked for up to now becomes the next revision of the stack. */
+    /** Records the requests so far as the stack's next revision. */
     void deployed() {
         deployed(Optional.empty());
     }
 
-    /** {@code onFailure}: instead of what each service's update says. */
+    /** {@code onFailure} overrides each service's failure action. */
     void deployed(Optional<StackRevision.OnFailure> onFailure) {
-        world.after(Duration.ofMillis(100), () -> {}); // What was asked for is in the state after this.
+        world.after(Duration.ofMillis(100), () -> {}); // This step commits the pending requests.
         world.after(
                 Duration.ofMillis(200),
                 () -> world.state.stacks().get(stack).ifPresent(live -> revise(live, world.state, onFailure)));
     }
 
-    /** In the very transaction that does what was asked for. */
+    /** Records the next revision in the same transaction as the pending requests. */
     void deployedAtOnce(Optional<StackRevision.OnFailure> onFailure) {
         var asked = world.leader.asked();
         asked.stacks().get(stack).ifPresent(live -> revise(live, asked, onFailure));
     }
 
     /**
-     * A deploy of files, as the planner makes it of them, with the networks that the stack has.
+     * Deploys the services through the real planner, keeping the stack's networks.
      *
-     * @return why it is refused; empty when it is not
+     * @return the reasons for refusing the deploy; empty if it was accepted
      */
     List<Refusal> release(List<ServiceSpec> services) {
         var asked = world.leader.asked();
@@ -189,7 +189,7 @@ final class Requests {
         };
     }
 
-    /** As {@code service rollback}. */
+    /** Equivalent to {@code service rollback}. */
     void goBack(Service service) {
         var before = service.previous().orElseThrow();
         var spec = world.state.spec(new SpecKey(service.id(), before));
@@ -202,13 +202,13 @@ final class Requests {
         world.leader.request(new Change.PutService(service.back(before, rolling, world.now)));
     }
 
-    /** As a deploy of what is there, after a pause. */
+    /** Resumes a paused update, as redeploying the same spec does. */
     void resume(Service service) {
         world.leader.request(new Change.PutService(service.with(rolling(world.state.spec(service)))));
         deployedAtOnce(Optional.empty());
     }
 
-    /** Of all services. */
+    /** Rebalances all services. */
     void rebalance() {
         var asked = world.leader.asked();
         var moves = Rebalance.of(asked, asked.services().values().toList(), world.now);
@@ -313,7 +313,8 @@ final class Requests {
             case StackRemoval.Outcome.Removing(var _, var changes) ->
                 world.leader.request(changes.toArray(Change[]::new));
             case StackRemoval.Outcome.Nothing(var why) -> throw new Violation("there is nothing to remove: " + why);
-            case StackRemoval.Outcome.Refused(var reasons) -> throw new Violation("it stays: " + reasons);
+            case StackRemoval.Outcome.Refused(var reasons) ->
+                throw new Violation("the stack removal was refused: " + reasons);
         }
     }
 }

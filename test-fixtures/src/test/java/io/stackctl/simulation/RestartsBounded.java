@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Counts restarts on its own: no more than the policy allows, and ever further apart when they follow in a row. */
+/** Counts restarts independently: they stay within the policy's limit, and consecutive restarts back off. */
 final class RestartsBounded implements Invariant {
     private record Row(int total, int inARow) {}
 
@@ -59,7 +59,7 @@ final class RestartsBounded implements Invariant {
         return row;
     }
 
-    /** The task that an evacuation moves: the one that filled the slot until then. */
+    /** Returns the task that an evacuation replaces: the slot's previous occupant. */
     private static Task moved(ClusterState state, Task next) {
         return state.tasks()
                 .of(next.service())
@@ -91,7 +91,7 @@ final class RestartsBounded implements Invariant {
                 .values()
                 .filter(task -> task.slot().equals(next.slot()) && !task.alive())
                 .max(Comparator.comparing((Task task) -> task.status().at())
-                        // Two that ended at one instant: one that was to go, or is outdated, gets no successor.
+                        // If two tasks ended at the same instant, a removed or outdated task is not the one restarted.
                         .thenComparing(task -> task.desired() != Desired.REMOVE)
                         .thenComparing(task -> task.spec().equals(next.spec()))
                         .thenComparing(Task::born));

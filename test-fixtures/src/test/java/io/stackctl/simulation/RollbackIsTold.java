@@ -9,7 +9,7 @@ import io.stackctl.node.control.StatusWriter;
 import io.stackctl.view.StackPhase;
 import java.util.List;
 
-/** Who waits for a deploy that failed and is taken back by the cluster hears that, and not that somebody else has deployed. */
+/** A client that waits for a failed deploy sees its automatic rollback as such, not as success or as another deploy. */
 final class RollbackIsTold implements Invariant {
     @Override
     public void afterCommit(World world) {
@@ -26,7 +26,7 @@ final class RollbackIsTold implements Invariant {
         var verdict = Verdict.of(status, new Expectation(new Revision(0), failed, true, List.of()));
         Violation.unless(
                 !(verdict instanceof Verdict.Superseded || verdict instanceof Verdict.Converged),
-                "revision %s failed, and who waits for it hears %s: %s",
+                "revision %s failed, but a waiting client sees %s: %s",
                 failed,
                 verdict,
                 status.services().stream()

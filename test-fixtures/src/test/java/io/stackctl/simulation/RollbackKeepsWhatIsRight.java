@@ -7,7 +7,7 @@ import io.stackctl.cluster.TaskKey;
 import java.util.HashSet;
 import java.util.Set;
 
-/** In a calm world, a task that serves and has the version its service wants is left alone. */
+/** Without faults, a rollback keeps serving tasks that already have the target version. */
 final class RollbackKeepsWhatIsRight implements Invariant {
     private final Set<TaskKey> right = new HashSet<>();
 
@@ -19,7 +19,7 @@ final class RollbackKeepsWhatIsRight implements Invariant {
         for (var task : world.tasks()) {
             Violation.unless(
                     !task.going() || !right.contains(task.key()) || !isRight(world, task),
-                    "it was right, and goes: %s",
+                    "a task with the target version is being replaced: %s",
                     task);
         }
         right.clear();
@@ -30,7 +30,7 @@ final class RollbackKeepsWhatIsRight implements Invariant {
         }
     }
 
-    /** A service that is about to roll on to another version does not count: what is right changes in that step. */
+    /** Counts only services that are rolling back, since another update changes the target version. */
     private static boolean isRight(World world, Task task) {
         var service = world.state.services().get(task.service()).orElseThrow();
         return service.progress() instanceof Progress.Rolling rolling

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** No node is given more than it has: memory, host ports, tasks of one service. */
+/** No node is overcommitted in memory, host ports or replicas per node. */
 final class RoomOnNodes implements Invariant {
     @Override
     public void afterCommit(World world) {
@@ -32,7 +32,7 @@ final class RoomOnNodes implements Invariant {
         });
     }
 
-    /** A task that may start only after another of its slot, on the same node, uses the room of that one. */
+    /** A task that waits for its predecessor on the same node shares that task's resources. */
     private static boolean waitsForOneOf(Task task, List<Task> tasks) {
         if (task.phase().compareTo(Phase.READY) > 0 || task.after().isEmpty()) {
             return false;

@@ -15,7 +15,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A service with the restart condition {@code none}, such as a migration: nobody knows how far a lost task came. */
+/**
+ * Tests services with restart condition {@code none}, such as migrations, where the progress of a lost task is unknown.
+ */
 class RunOnceTest {
     private static final Duration LONG = Duration.ofMinutes(3);
 
@@ -33,7 +35,7 @@ class RunOnceTest {
         cluster.requests().deployed();
         run();
         assertThat(task().phase()).isEqualTo(Phase.RUNNING);
-        world.calm = false; // Nodes are lost.
+        world.calm = false; // These tests lose nodes.
     }
 
     @Test

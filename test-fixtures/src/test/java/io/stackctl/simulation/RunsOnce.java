@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** With the restart condition {@code none}, a slot has one process, until a user asks something else of the service. */
+/** With restart condition {@code none}, a slot starts only one process until a user changes the service. */
 final class RunsOnce implements Invariant {
     private record Place(ServiceId service, Slot slot) {}
 
@@ -21,7 +21,7 @@ final class RunsOnce implements Invariant {
 
     private final Map<Place, Start> starts = new HashMap<>();
 
-    /** When somebody last asked for something, if only that an update goes on. */
+    /** The time of the last user request for each service, including resuming an update. */
     private final Map<ServiceId, Instant> asked = new HashMap<>();
 
     @Override

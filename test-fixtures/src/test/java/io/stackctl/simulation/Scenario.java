@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The life of one cluster, drawn from a seed: services come up, are changed while good or bad things happen, are given
- * quiet minutes, and go.
+ * The life of one cluster, generated from a seed: services start, are changed with or without faults, converge, and are
+ * removed.
  */
 final class Scenario {
     private static final Duration QUIET = Duration.ofMinutes(10);
 
-    /** What a deadline ended in the last moment still has to go. */
+    /** Extra time to clean up tasks whose deadline expired at the last moment. */
     private static final Duration AFTERMATH = Duration.ofMinutes(1);
 
     private final World world;
@@ -27,7 +27,7 @@ final class Scenario {
         requests = new Requests(world);
     }
 
-    /** Runs it; throws a {@link Violation} if something that must hold did not. */
+    /** Runs the scenario. Throws a {@link Violation} if an invariant fails. */
     static World run(long seed, Coverage coverage, Optional<PlantedBug> bug) {
         var scenario = new Scenario(seed, coverage, bug);
         switch ((int) Math.floorMod(seed, 4L)) {
@@ -39,7 +39,7 @@ final class Scenario {
         return scenario.world;
     }
 
-    /** Users change their minds, and leaders change; see {@link Updates}. */
+    /** Runs overlapping updates with leader changes; see {@link Updates}. */
     static World updates(long seed, Coverage coverage, Optional<PlantedBug> bug) {
         var scenario = new Scenario(seed, coverage, bug);
         scenario.updates();
@@ -64,7 +64,7 @@ final class Scenario {
         }
     }
 
-    /** Nothing fails but what the user deploys. */
+    /** Runs an update without faults. Only a bad image can fail. */
     private void calm(boolean goodUpdate) {
         var specs = comesUp();
         for (var name : specs.names()) {
@@ -108,7 +108,7 @@ final class Scenario {
         end();
     }
 
-    /** Each slot of a rollout that goes on may run into its own deadline, one after the other, and again on the way back. */
+    /** Each slot of an unfinished rollout may hit its deadline in turn, and again during the rollback. */
     private Duration deadlinesLeft() {
         var left = Duration.ZERO;
         for (var service : world.state.services()) {
@@ -151,12 +151,12 @@ final class Scenario {
         }
     }
 
-    /** The stack is removed, and nothing is left of it; now and then the user thinks better of it while it goes. */
+    /** Removes the stack and checks that nothing remains. Sometimes the stack is redeployed during the removal. */
     private void goes() {
         world.calm = false;
         requests.removeStack();
         if (world.chance(0.3)) {
-            world.after(Duration.ofMillis(100), () -> {}); // What was asked for is in the state after this.
+            world.after(Duration.ofMillis(100), () -> {}); // This step commits the pending requests.
             world.after(world.between(200, 4_000), this::comesBack);
             world.runUntil(world.now.plusSeconds(80));
             whole();
@@ -173,7 +173,7 @@ final class Scenario {
         Violation.unless(state.stacks().isEmpty(), "stacks are left: %s", state.stacks());
     }
 
-    /** A stack of the same name is deployed; it knows nothing of the one before. */
+    /** Deploys a new, unrelated stack with the same name. */
     private void comesBack() {
         if (!world.state.stacks().isEmpty()) {
             world.coverage.hit(Fault.DEPLOYED_IN_REMOVAL);
@@ -188,14 +188,14 @@ final class Scenario {
         }
     }
 
-    /** There is one stack, and all that it wants of its services. */
+    /** Checks that exactly one stack exists and that all its services have settled. */
     private void whole() {
         Violation.unless(world.state.stacks().size() == 1, "the old stack is left: %s", world.state.stacks());
         for (var service : world.state.services()) {
             Violation.unless(
                     service.stack().equals(Optional.of(requests.stack()))
                             && service.progress() instanceof Progress.Settled,
-                    "it did not come up beside the old stack: %s",
+                    "the service did not converge alongside the old stack: %s",
                     service);
         }
         for (var invariant : world.invariants) {

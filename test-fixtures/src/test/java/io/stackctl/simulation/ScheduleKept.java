@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Each turn of a schedule has one run, also when another manager begins to lead in that moment; none begins between turns. */
+/** Each scheduled time starts one run, even across a leader change, and no run starts at other times. */
 final class ScheduleKept implements Invariant {
     private ClusterState before = ClusterState.EMPTY;
 
@@ -43,7 +43,7 @@ final class ScheduleKept implements Invariant {
             Violation.unless(
                     runs <= (turn ? 1 : 0)
                             && (!turn || runs == 1 || schedule.get().overlap() != Overlap.ALLOW),
-                    "%s runs, and it was due %s: %s",
+                    "%s runs started, with due time %s: %s",
                     runs,
                     was.get().due(),
                     service);
@@ -62,7 +62,7 @@ final class ScheduleKept implements Invariant {
             boolean late = service.due()
                     .filter(due -> !service.stopped() && !service.removing() && !now.isBefore(due.at()))
                     .isPresent();
-            Violation.unless(!late, "it is due, and the leader has had its turn: %s", service);
+            Violation.unless(!late, "a run is still due after the leader's turn: %s", service);
         }
     }
 }

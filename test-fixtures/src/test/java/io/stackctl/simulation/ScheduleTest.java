@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Services that run by the clock: here once in each minute. */
+/** Tests services with a cron schedule, here once a minute. */
 class ScheduleTest {
     private final CalmCluster cluster = CalmCluster.ofTwoNodes(21);
     private final World world = cluster.world();

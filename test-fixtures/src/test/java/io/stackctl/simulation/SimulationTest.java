@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Thousands of clusters, each drawn from a seed. {@code -Dsimulation.seeds=N} says how many, {@code -Dsimulation.first=N}
- * with which to begin, {@code -Dsimulation.seed=N} runs one alone.
+ * Simulates thousands of clusters, each generated from a seed. {@code -Dsimulation.seeds=N} sets the number of seeds,
+ * {@code -Dsimulation.first=N} sets the first seed, and {@code -Dsimulation.seed=N} runs a single seed.
  */
 @Tag("simulation")
 class SimulationTest {
@@ -39,7 +39,7 @@ class SimulationTest {
                 .isEmpty();
         if (Long.getLong("simulation.seed") == null && Long.getLong("simulation.seeds", 20_000) >= 1_000) {
             for (var fault : Fault.values()) {
-                assertThat(coverage.of(fault)).as("how often %s was met", fault).isGreaterThan(20);
+                assertThat(coverage.of(fault)).as("occurrences of %s", fault).isGreaterThan(20);
             }
         }
     }
@@ -56,7 +56,7 @@ class SimulationTest {
         });
     }
 
-    /** {@code usual}: how many, unless a property says otherwise. */
+    /** {@code usual} is the number of seeds if no system property overrides it. */
     static LongStream seeds(long usual) {
         var one = Optional.ofNullable(Long.getLong("simulation.seed"));
         long first = Long.getLong("simulation.first", 0);

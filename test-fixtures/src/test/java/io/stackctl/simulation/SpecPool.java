@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** The services of one world and the shapes they take: each drawn once, then changed by new images. */
+/** Generates the service specs of one simulation, and updates to them. */
 final class SpecPool {
     private static final Duration LEASE = Duration.ofSeconds(10);
 
@@ -37,10 +37,11 @@ final class SpecPool {
     private int images;
 
     /**
-     * {@code rough}: also jobs, host ports, tight reservations, and images that fail from the start. {@code seed}: in one
-     * world of three services wait for others, in one rough world of three tasks have leases, in one of four some run by a
-     * timetable, in one of three updates change networks too, and in one of four some have tasks that run once; these have sequences of their own, so the other worlds do not
-     * change with them.
+     * With {@code rough}, also generates jobs, host ports, tight reservations and images that fail from the start.
+     *
+     * <p>{@code seed} selects dependencies in one simulation out of three. In rough simulations, it also selects leases
+     * (one in three), periodic services (one in four), updates that change networks (one in three) and tasks that run
+     * once (one in four). Each of these has its own random sequence, so it does not affect the other simulations.
      */
     SpecPool(long seed, RandomGenerator random, boolean rough, List<String> networks) {
         this.random = random;
@@ -110,7 +111,10 @@ final class SpecPool {
         return new Schedule(EveryMinute.CRON, "UTC", overlaps[runs.nextInt(overlaps.length)], 1 + runs.nextInt(3));
     }
 
-    /** Only for services before it: a circle would not be waited for. In a rough world it may also wait in vain. */
+    /**
+     * Adds dependencies only on earlier services, since cycles are ignored. In a rough simulation, a condition may
+     * never be met.
+     */
     private void waitFor(SpecBuilder builder, List<String> others) {
         var conditions = List.of(Condition.STARTED, Condition.HEALTHY, Condition.COMPLETED);
         for (var other : others) {
@@ -181,7 +185,7 @@ final class SpecPool {
         return withImage(spec, badImage());
     }
 
-    /** The same service with an image that is bad in any way there is, also by ending well at once. */
+    /** Returns the spec with any kind of bad image, including one that exits successfully right away. */
     ServiceSpec badly(ServiceSpec spec) {
         return random.nextInt(5) == 0 ? withImage(spec, "ending") : bad(spec);
     }
@@ -191,7 +195,7 @@ final class SpecPool {
         return moving && ways.nextBoolean() ? elsewhere(changed) : changed;
     }
 
-    /** On any of the networks, and with or without an address of its own there. */
+    /** Returns the spec on random networks, with or without a virtual IP. */
     private ServiceSpec elsewhere(ServiceSpec spec) {
         var on = networks.stream()
                 .filter(_ -> ways.nextBoolean())

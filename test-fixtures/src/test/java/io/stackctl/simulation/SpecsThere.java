@@ -1,6 +1,6 @@
 package io.stackctl.simulation;
 
-/** Every service and every task finds its spec. */
+/** The spec of every service and task exists. */
 final class SpecsThere implements Invariant {
     @Override
     public void afterCommit(World world) {

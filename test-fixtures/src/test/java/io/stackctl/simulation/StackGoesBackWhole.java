@@ -5,8 +5,8 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.Scaling;
 
 /**
- * A revision that failed never stays the last word where an older one settled; and in a calm world, the revision that
- * restores an older one ends with every service on just what that one had, apart from manual changes.
+ * A failed revision is always rolled back if an older one settled. Without faults, the rollback restores every service
+ * to that revision's spec, apart from manual changes.
  */
 final class StackGoesBackWhole implements Invariant {
     @Override
@@ -17,11 +17,14 @@ final class StackGoesBackWhole implements Invariant {
     }
 
     private static void check(World world, Stack stack, StackRevision current) {
-        Violation.unless(current.result() != StackRevision.Result.ROLLING, "the stack rolls for ever: %s", current);
+        Violation.unless(
+                current.result() != StackRevision.Result.ROLLING, "the stack's rollout never finishes: %s", current);
         boolean settledBefore =
                 stack.revisions().stream().anyMatch(revision -> revision.result() == StackRevision.Result.SETTLED);
         Violation.unless(
-                current.result() != StackRevision.Result.FAILED || !settledBefore, "it does not go back: %s", stack);
+                current.result() != StackRevision.Result.FAILED || !settledBefore,
+                "the failed stack was not rolled back: %s",
+                stack);
         if (current.restores().isEmpty()) {
             return;
         }
@@ -41,7 +44,7 @@ final class StackGoesBackWhole implements Invariant {
                                 || Scaling.only(world.state.spec(key), world.state.spec(service)));
                 Violation.unless(
                         changedSince || manual || world.state.spec(service).equals(world.state.spec(key)),
-                        "%s is not what revision %s had: %s",
+                        "%s does not match revision %s: %s",
                         name,
                         target.number(),
                         service);

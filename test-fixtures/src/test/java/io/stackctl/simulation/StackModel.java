@@ -32,7 +32,8 @@ final class StackModel implements Invariant {
     static final String RUN = "-run-";
 
     private static final Pattern FAILED = Pattern.compile("revision (\\d+) failed");
-    private static final Pattern BACK_ON = Pattern.compile("rolled back to revision (\\d+)|revision (\\d+) was left unchanged");
+    private static final Pattern BACK_ON =
+            Pattern.compile("rolled back to revision (\\d+)|revision (\\d+) was left unchanged");
 
     /** {@code deploy}: the command whose file must run after exit code 0; empty for a rollback. */
     private record Wait(Expectation expected, Optional<OperatorCommand.Deploy> deploy) {}

@@ -3,11 +3,11 @@ package io.stackctl.simulation;
 import java.time.Instant;
 import java.util.List;
 
-/** Nodes keep their session and run their tasks, and for a while their names and ports follow nothing. */
+/** Temporarily stalls DNS and load balancer updates on nodes that stay connected and keep running tasks. */
 final class Stalls {
     private Stalls() {}
 
-    /** Two of them at random times, which are over by then. */
+    /** Schedules two stalls at random times, both over by {@code end}. */
     static void begin(World world, Instant end) {
         world.leader.watchLag();
         var agents = List.copyOf(world.agents.values());

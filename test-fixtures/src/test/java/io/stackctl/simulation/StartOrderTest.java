@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the first start of a service waits for, and what never waits. */
+/** Tests {@code depends_on}, which delays only the first start of a service. */
 class StartOrderTest {
     private static final Duration LONG = Duration.ofMinutes(3);
     private static final Duration DEADLINE = Duration.ofSeconds(20);
@@ -227,7 +227,7 @@ class StartOrderTest {
         run(Duration.ofMillis(100));
     }
 
-    /** Ends in the very moment in which a task of the service is let run; false if none ever is. */
+    /** Runs until a task of the service is allowed to start. Returns false if that never happens. */
     private boolean comesUp(String service) {
         var end = world.now.plus(LONG);
         while (!runs(service) && world.now.isBefore(end)) {
@@ -251,7 +251,7 @@ class StartOrderTest {
                 || task.status().runningSince().isPresent();
     }
 
-    /** Of the newest version of the service. */
+    /** Returns the tasks of the service's newest version. */
     private List<Task> current(String service) {
         var version = world.service(name(service)).orElseThrow().version();
         return tasks(service).stream()

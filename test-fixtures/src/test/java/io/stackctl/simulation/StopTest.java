@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Services that users stop and start again. */
+/** Tests stopping and starting services. */
 class StopTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 
@@ -69,8 +69,7 @@ class StopTest {
         assertThat(web().progress())
                 .isInstanceOfSatisfying(
                         Progress.Paused.class,
-                        paused -> assertThat(paused.why())
-                                .isEqualTo("update paused because the service was stopped"));
+                        paused -> assertThat(paused.why()).isEqualTo("update paused because the service was stopped"));
         assertThat(result()).isEqualTo(StackRevision.Result.PAUSED);
 
         operate(Operation.START);

@@ -7,7 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import java.util.List;
 
-/** What was stopped gets no task that runs, until it is started; its tasks go, whatever else happens. */
+/** A stopped service starts no tasks, and its existing tasks eventually stop. */
 final class StoppedRests implements Invariant {
     private ClusterState before = ClusterState.EMPTY;
 
@@ -21,7 +21,7 @@ final class StoppedRests implements Invariant {
                         .isPresent();
                 Violation.unless(
                         wasLet || !stopped(before, task) || !stopped(world.state, task),
-                        "its service is stopped, and yet it is let run: %s",
+                        "a task of a stopped service is started: %s",
                         task);
             }
         }
@@ -41,7 +41,7 @@ final class StoppedRests implements Invariant {
         for (var task : world.tasks()) {
             Violation.unless(
                     !stopped(world.state, task) || !task.staying() || !task.alive(),
-                    "its service was stopped long ago, and it stays: %s",
+                    "a task of a stopped service never stops: %s",
                     task);
         }
     }

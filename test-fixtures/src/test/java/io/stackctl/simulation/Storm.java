@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Faults and changes of mind at random times, until a given time; then everything is put right again. */
+/** Injects faults and service changes at random times until a deadline, then clears all faults. */
 final class Storm {
     private final World world;
     private final Optional<User> user;
     private final Instant end;
-    /** What each node has, once one has lost it. */
+    /** The engine description to restore after an outage, which is the same on all nodes. */
     private Optional<Node.Engine> engine = Optional.empty();
 
     /** Changes services in the middle of the faults. */
@@ -70,7 +70,7 @@ final class Storm {
 
     private List<Node> nodes() {
         var nodes = new ArrayList<Node>();
-        // With what was asked for in this very moment: whole nodes are written, and nothing of it may be taken back.
+        // Includes pending requests, because nodes are written whole and would otherwise overwrite them.
         world.leader.asked().nodes().forEach(node -> nodes.add(node));
         return nodes;
     }
@@ -100,7 +100,7 @@ final class Storm {
         });
     }
 
-    /** The daemon alone, and its supervisor starts it again; what it runs runs on meanwhile. */
+    /** Kills only the daemon, which its supervisor restarts. Containers keep running. */
     private void killDaemon() {
         var node = anyNode().id();
         var agent = world.agents.get(node);
@@ -118,7 +118,10 @@ final class Storm {
         });
     }
 
-    /** Now and then its containers live on; those with a lease cannot be stopped without an engine, and end with it. */
+    /**
+     * Sometimes the containers survive. On a node with leased containers they always die, since they could not be
+     * stopped without an engine.
+     */
     private void loseEngine() {
         var node = anyNode();
         var agent = world.agents.get(node.id());

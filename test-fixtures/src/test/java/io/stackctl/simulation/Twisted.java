@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Records with one thing different from the truth, to deceive the reconciler with. */
+/** Creates altered copies of records, to mislead the reconciler. */
 final class Twisted {
     private Twisted() {}
 
@@ -185,7 +185,7 @@ final class Twisted {
                 .toList();
     }
 
-    /** A service as it is put, without what the reconciler was {@code deceived} about. */
+    /** Restores the fields of a written service that the reconciler was misled about. */
     static Service right(Service put, Service real, boolean deceived) {
         var right = deceived ? put.with(real.progress()) : put;
         if (real.stopped()) {

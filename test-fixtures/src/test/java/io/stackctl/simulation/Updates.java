@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What users do to services that run well, and change their minds about in the middle of it, under leaders that change.
- * Nothing else goes wrong, so the strict promises hold.
+ * Applies overlapping user changes to healthy services while leaders change. There are no other faults, so the strict
+ * invariants apply.
  */
 final class Updates {
     private final World world;
@@ -30,7 +30,10 @@ final class Updates {
         this.moves = 1 + world.random.nextInt(5);
     }
 
-    /** Says how long it takes until all has been asked for; what the last of it brings may still be under way then. */
+    /**
+     * Schedules the requests and returns a time by which all have been issued. Their rollouts may still be in progress
+     * then.
+     */
     Duration begin() {
         var at = Duration.ZERO;
         for (int i = 0; i < moves; i++) {
@@ -41,7 +44,7 @@ final class Updates {
         return at.plus(world.between(100, 5_000));
     }
 
-    /** A rollback is over soon: now and then somebody acts in the middle of it. */
+    /** Rollbacks are short, so this polls for them in order to interrupt some. */
     private void watch(Instant end) {
         for (var service : world.state.services()) {
             if (!service.removing()
@@ -58,7 +61,7 @@ final class Updates {
         }
         if (world.now.isBefore(end)) {
             world.after(Duration.ofMillis(400), () -> {
-                if (world.calm) { // Else the stack is on its way out.
+                if (world.calm) { // Otherwise the stack is being removed.
                     watch(end);
                 }
             });
@@ -92,7 +95,7 @@ final class Updates {
         world.leader.change();
     }
 
-    /** As a deploy of the whole stack, or of this service alone. */
+    /** Applies the spec as either a stack deploy or a service update. */
     private void update(Service service, ServiceSpec spec) {
         if (service.progress() instanceof Progress.Rolling rolling && rolling.direction() == Progress.Direction.BACK) {
             world.coverage.hit(Fault.UPDATE_OVER_ROLLBACK);

@@ -1,6 +1,6 @@
 package io.stackctl.simulation;
 
-/** Something that must always hold did not. */
+/** Thrown when an invariant fails. */
 final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -8,7 +8,7 @@ final class Violation extends RuntimeException {
         super(what);
     }
 
-    @SuppressWarnings("AnnotateFormatMethod") // The annotation would be a library for one method of a test.
+    @SuppressWarnings("AnnotateFormatMethod") // The annotation would add a dependency for a single test method.
     static void unless(boolean holds, String what, Object... about) {
         if (!holds) {
             throw new Violation(what.formatted(about));

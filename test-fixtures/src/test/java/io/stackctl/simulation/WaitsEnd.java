@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who waits for a stack or for one of its services, with the tool's own eyes, comes to an end: when the faults stopped long
- * ago, a wait that still goes on is one for a task that is there, and can be seen to wait or to start anew.
+ * Long after the faults stop, the CLI keeps waiting for a stack or service only if a task is visibly pending or
+ * restarting.
  */
 final class WaitsEnd implements Invariant {
     @Override
@@ -40,13 +40,13 @@ final class WaitsEnd implements Invariant {
                     .anyMatch(task -> comesUp(task) && !task.rests(status.at()));
             Violation.unless(
                     forSomething || heldByHand(status),
-                    "who waits for %s waits for nothing: %s",
+                    "the wait for %s continues with nothing to wait for: %s",
                     status.name(),
                     StackView.of(status, expected).lines(Optional.empty()));
         }
     }
 
-    /** The user has only to say that it may go on. */
+    /** Returns whether an update is waiting for the user to resume or promote it. */
     private static boolean heldByHand(StackStatus status) {
         return status.services().stream()
                 .anyMatch(service -> service.service().progress() instanceof Progress.Paused paused && paused.asked());

@@ -1,12 +1,12 @@
 package io.stackctl.simulation;
 
 /**
- * How bad the world is at a time.
+ * The current fault rates.
  *
- * @param loss share of messages that are lost
- * @param late share that comes seconds late
- * @param twice share that comes twice
- * @param failures share of tasks of a good image that fail
+ * @param loss the fraction of messages that are lost
+ * @param late the fraction of messages that arrive seconds late
+ * @param twice the fraction of messages that are duplicated
+ * @param failures the fraction of tasks with a good image that fail
  */
 record Weather(double loss, double late, double twice, double failures) {
     static final Weather FINE = new Weather(0, 0, 0, 0);

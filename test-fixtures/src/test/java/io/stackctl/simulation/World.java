@@ -24,11 +24,11 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** One cluster and everything around it, driven by one random sequence: same seed, same history. */
+/** One simulated cluster and its environment. The same seed always produces the same history. */
 final class World {
     private record Event(Instant at, int order, Runnable action) {}
 
-    /** Delays are rounded to this, so that things happen together now and then. */
+    /** Delays are rounded up to this, so that events sometimes coincide. */
     private static final int GRAIN_MS = 100;
 
     private static final Ipv4Address FIRST_TRANSIT =
@@ -38,18 +38,18 @@ final class World {
     final Coverage coverage;
     final Leader leader;
     final SortedMap<NodeId, Agent> agents = new TreeMap<>();
-    /** Of nodes that were removed: no manager hears of them any more, and their tasks run on as long as they may. */
+    /** The agents of removed nodes. They no longer reach a manager, but their tasks run until their leases expire. */
     final List<Agent> gone = new ArrayList<>();
 
     final List<Invariant> invariants;
     Weather weather = Weather.FINE;
     Instant now = Instant.EPOCH;
-    /** Networks reach over its nodes. */
+    /** Starts at the newest format, so overlay networks span nodes. */
     ClusterState state =
             ClusterState.EMPTY.with(new Change.PutSettings(ClusterSettings.INITIAL.withFormat(LogFormat.HIGHEST)));
 
     long history = 17;
-    /** Nothing but what the test itself asked for happens in this world: the strict promises hold. */
+    /** Whether the simulation is free of faults, so that the strict invariants apply. */
     boolean calm;
 
     private final PriorityQueue<Event> events =
@@ -67,7 +67,10 @@ final class World {
         invariants = Invariants.of(seed);
     }
 
-    /** With these invariants alone. {@code traced}: they see what each stage of the reconciler did, which is slower. */
+    /**
+     * Uses only the given invariants. With {@code traced}, they see the effect of each reconciler stage, which is
+     * slower.
+     */
     World(long seed, Coverage coverage, List<Invariant> invariants, boolean traced) {
         random = new SplittableRandom(seed);
         this.coverage = coverage;
@@ -77,13 +80,13 @@ final class World {
         leader.traced = traced;
     }
 
-    /** Lets the leader take what was requested, and then lets that much time pass. */
+    /** Lets the leader process pending requests, then advances the time. */
     void settle(Duration time) {
         at(now, () -> {});
         runUntil(now.plus(time));
     }
 
-    /** What the tool makes of what it was told. */
+    /** Returns the status as the CLI sees it, including any planted bug. */
     StackStatus seen(StackStatus told) {
         return bug.map(planted -> planted.seen(told)).orElse(told);
     }
@@ -105,7 +108,7 @@ final class World {
         events.add(new Event(when, scheduled++, action));
     }
 
-    /** Lets things happen until that time, or until nothing is left to happen. */
+    /** Processes events until the given time. */
     void runUntil(Instant end) {
         while (!events.isEmpty() && !events.element().at().isAfter(end)) {
             var next = events.remove();
@@ -127,7 +130,7 @@ final class World {
         now = end;
     }
 
-    /** Commits a transaction, and tells the agents. */
+    /** Commits a transaction and sends the new state to the agents. */
     void commit(List<Change> changes) {
         var transaction = new Transaction(state.revision(), now, "simulation", List.of(), changes);
         var applied = state.apply(transaction);
@@ -146,15 +149,15 @@ final class World {
     void add(Node node) {
         agents.put(node.id(), new Agent(this, node.id()));
         int number = agents.size();
-        // Each third one has no WireGuard.
+        // Every third node has no WireGuard.
         var path = new DataPath("192.0.2." + number, 1500).withWireguardKey(number % 3 == 0 ? "" : "key-" + number);
         var description = node.description().with(Optional.of(path)).withServiceAddresses(number % 2 == 0);
         var transit = new Ipv4Address(FIRST_TRANSIT.bits() + number);
         leader.request(new Change.PutNode(node.with(transit).with(description, now)));
     }
 
-    /** All tasks of the state; worked out once for each state. */
-    @SuppressWarnings("ReferenceEquality") // The very state that the list was made from.
+    /** Returns all tasks, cached per state. */
+    @SuppressWarnings("ReferenceEquality") // The cache is valid only for the same state object.
     List<Task> tasks() {
         if (listed != state) {
             tasks.clear();

@@ -1,6 +1,6 @@
 /**
- * A seeded world of nodes, agents, faults and time around the real reconciler, and what must hold in it after every
- * step. Start reading at {@link io.stackctl.simulation.Scenario}.
+ * A seeded simulation of nodes, agents, faults and time around the real reconciler, with invariants that are checked
+ * after every step. Start reading at {@link io.stackctl.simulation.Scenario}.
  */
 @NullMarked
 package io.stackctl.simulation;

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a change of one task costs each node, on one network with very many of both. */
+/** Checks the size of the update that each node receives when one task changes in a large network. */
 class ChangedTaskSizeTest {
     private static final int NODES = 500;
     private static final int TASKS = 10_000;
@@ -39,7 +39,7 @@ class ChangedTaskSizeTest {
                 .allSatisfy(bytes -> assertThat(bytes).isBetween(1, MOST));
     }
 
-    /** Commits the change; the bytes of the longest message that a node gets for it. */
+    /** Commits the change and returns the size in bytes of the largest message sent to a node. */
     private int largest(Change change) {
         var before = pictures;
         var state =

@@ -49,7 +49,7 @@ class CodecRoundTripTest {
         }
     }
 
-    /** No component of a full record has the value of one that was left out, so equality shows that all are carried. */
+    /** A full record has no default values, so equality proves that every component is encoded. */
     @ParameterizedTest
     @MethodSource("kindsOfChange")
     void everyComponentOfAChangeIsCarried(Class<? extends Change> kind) throws DecodeException {

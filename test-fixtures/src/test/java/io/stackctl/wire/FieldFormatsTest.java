@@ -10,9 +10,9 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Fields that a later format of the log brought are kept from whoever reads only earlier ones. */
+/** Checks that fields of newer log formats are withheld from readers of older formats. */
 class FieldFormatsTest {
-    /** With nothing but what the first format has. */
+    /** A task with only the fields of format 1. */
     private Task task = RandomRecords.full(new Random(1)).next(Task.class);
 
     @BeforeEach

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Logs that are read in several goes. */
+/** Tests resuming log streams without duplicating lines. */
 class LogMarksTest {
     private final LogMarks marks = new LogMarks(List.of());
 
@@ -33,7 +33,9 @@ class LogMarksTest {
 
         assertThat(marks.take(line("a", 7))).isFalse();
         assertThat(marks.take(line("a", 7))).isFalse();
-        assertThat(marks.take(line("a", 7))).as("the third of that time").isTrue();
+        assertThat(marks.take(line("a", 7)))
+                .as("the third line with that timestamp")
+                .isTrue();
         assertThat(marks.take(line("a", 8))).isTrue();
         assertThat(marks.all()).containsExactly(mark("a", 8, 1));
     }

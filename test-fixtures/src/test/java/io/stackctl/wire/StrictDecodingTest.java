@@ -15,7 +15,7 @@ import io.stackctl.wire.proto.TaskMessage;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What a newer or a broken writer may send is refused with a sentence, never taken with something left out. */
+/** Checks that messages from a newer or faulty writer are rejected with an explanation, never partially decoded. */
 class StrictDecodingTest {
     private static final String UPGRADE = "was written by a newer version of stackctl: upgrade this node";
 

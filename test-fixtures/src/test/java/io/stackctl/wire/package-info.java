@@ -1,4 +1,4 @@
-/** Proofs over the codecs with records made at random. */
+/** Property tests of the codecs with random records. */
 @NullMarked
 package io.stackctl.wire;
 

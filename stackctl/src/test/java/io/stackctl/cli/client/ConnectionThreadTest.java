@@ -23,7 +23,7 @@ class ConnectionThreadTest {
 
             Thread thread;
             try (var client = ClusterClient.connect(new HostAddress.Unix(socket))) {
-                // Few calls need the thread: this one sends many messages.
+                // Few calls need the thread. This client-streaming call does.
                 var restore = new DisasterRecoveryClient.Restore("passphrase", "", "", "");
                 assertThatThrownBy(() -> client.disaster().restore(restore, InputStream.nullInputStream()))
                         .isInstanceOf(ClusterException.class);
@@ -44,7 +44,7 @@ class ConnectionThreadTest {
         }
     }
 
-    /** It starts with the first call that needs it. */
+    /** Waits for the thread, which starts with the first call that needs it. */
     private static Thread threadOfConnection() {
         while (true) {
             var found = Thread.getAllStackTraces().keySet().stream()

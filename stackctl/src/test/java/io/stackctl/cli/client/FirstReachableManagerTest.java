@@ -20,7 +20,7 @@ class FirstReachableManagerTest {
         return new HostAddress.Tcp(name, 2377, Optional.empty(), Optional.empty());
     }
 
-    /** Hosts whose names begin with "gone" say nothing, with "off" refuse, all others are there. */
+    /** Hosts named "gone..." never respond, "off..." refuse the connection, and "m..." are reachable. */
     private static void probe(HostAddress.Tcp host) throws ClusterException {
         if (host.host().startsWith("gone")) {
             try {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** In place of ssh there are small programs here, which speak first as a daemon does. */
+/** Replaces ssh with shell scripts that, like a daemon, send the first bytes. */
 class SshConnectionTest {
     private static List<String> shell(String script) {
         return List.of("/bin/sh", "-c", script);
@@ -59,7 +59,7 @@ class SshConnectionTest {
                 .isEqualTo(ClusterException.Reason.UNREACHABLE);
     }
 
-    /** As the shell says over there that ssh starts. */
+    /** The remote shell that ssh starts fails in the same way. */
     @Test
     void aMachineWhoseShellFindsNoToolIsToldAsSuch() {
         assertThatThrownBy(() -> SshConnection.open(shell("no-such-stackctl dial-stdio")))

@@ -115,7 +115,7 @@ class ChecksTest {
         return new Diagnosis.Other(node, problem, NOW, NOW, Optional.empty());
     }
 
-    /** The leader is m1, and was at {@code led} before. */
+    /** Checks the managers. The leader is m1, which was previously at revision {@code led}. */
     private static List<String> managers(Diagnosis now, long led) {
         var before = seen("m1", 0, led, List.of());
         return troubles(
@@ -152,7 +152,9 @@ class ChecksTest {
         assertThat(troubles(checks.run())).contains("FAIL certificate");
     }
 
-    /** What is advised is not refused then: a manager cannot be removed, and neither can one of two of the same name. */
+    /**
+     * The suggested commands must work: a manager has to be demoted before removal, and an ambiguous name needs the ID.
+     */
     @Test
     void aNodeThatIsDownIsTakenOutByCommandsThatAreTaken() {
         var worker = node("w1", Node.Role.WORKER, Node.State.DOWN, 1, true);

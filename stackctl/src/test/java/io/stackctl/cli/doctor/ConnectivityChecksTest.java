@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Three machines, each with its way to each other: what is wrong with one of them is told once, with its name. */
+/** Checks that a connectivity problem of one of three nodes is reported once and names that node. */
 class ConnectivityChecksTest {
     private static final List<String> MACHINES = List.of("m1", "m2", "m3");
 
@@ -62,8 +62,8 @@ class ConnectivityChecksTest {
     @Test
     void whereEverythingPassesThatIsSaid() {
         assertThat(found(way -> way))
-                .containsExactly(
-                        Finding.ok("packets between containers", "packets, including large ones, pass on all 6 network paths"));
+                .containsExactly(Finding.ok(
+                        "packets between containers", "packets, including large ones, pass on all 6 network paths"));
     }
 
     @Test
@@ -98,7 +98,16 @@ class ConnectivityChecksTest {
     void aWayThatTakesLessThanTheInterfacesIsToldWithWhatItTakes() {
         assertThat(found(way -> touches(way, "m2")
                         ? new NetworkPath(
-                                way.from(), way.to(), "", true, true, true, 1450, 1350, "the data transfer timed out", false)
+                                way.from(),
+                                way.to(),
+                                "",
+                                true,
+                                true,
+                                true,
+                                1450,
+                                1350,
+                                "the data transfer timed out",
+                                false)
                         : way))
                 .singleElement()
                 .satisfies(finding -> {
@@ -115,7 +124,16 @@ class ConnectivityChecksTest {
     void tcpThatHangsWhereDatagramsPassIsToldOfTheCardThatWritesWrongChecksums() {
         assertThat(found(way -> touches(way, "m1")
                         ? new NetworkPath(
-                                way.from(), way.to(), "", true, true, true, 1450, 1450, "the data transfer timed out", false)
+                                way.from(),
+                                way.to(),
+                                "",
+                                true,
+                                true,
+                                true,
+                                1450,
+                                1450,
+                                "the data transfer timed out",
+                                false)
                         : way))
                 .singleElement()
                 .satisfies(finding -> {

@@ -40,7 +40,7 @@ class HostChecksTest {
                 .extracting(Finding::remedy)
                 .containsExactly("run on that node: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait=43200");
         assertThat(found(List.of(), Optional.of(Duration.ofHours(12))))
-                .containsExactly(
-                        Finding.ok(HostChecks.CHECK, "1 of 2 nodes checked; no port conflicts or blocking rules found"));
+                .containsExactly(Finding.ok(
+                        HostChecks.CHECK, "1 of 2 nodes checked; no port conflicts or blocking rules found"));
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Flags as users write them, each pair of texts a flag and its value. */
+/** Tests the service flags. Each pair of strings is a flag and its value. */
 class ServiceFlagsTest {
     private static final Map<String, String> USER = Map.of("HOME", "/home/ann");
 

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A daemon that goes away in the middle of its answers. */
+/** Tests a daemon that disconnects in the middle of a response stream. */
 class BrokenAnswersTest {
-    /** Settings, headers with the status 200, and two messages: of one byte and of two. */
+    /** HTTP/2 frames: settings, headers with status 200, a one-byte message and a two-byte message. */
     private static final byte[] FRAMES = HexFormat.of()
             .parseHex("000000040000000000"
                     + "00000101040000000188"
@@ -56,11 +56,11 @@ class BrokenAnswersTest {
                 .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
                 .build();
         var channel = new LocalChannel(socket, 1_000, 1_000, () -> {
-            throw new AssertionError("needed for no such call");
+            throw new AssertionError("this call must not need the fallback channel");
         });
         var call = ClientCalls.blockingV2ServerStreamingCall(channel, method, CallOptions.DEFAULT, new byte[1]);
         try (var caller = daemon.accept()) {
-            // The question comes in one piece.
+            // The request arrives in a single read.
             assertThat(caller.read(ByteBuffer.allocate(10_000))).isPositive();
             assertThat(caller.write(ByteBuffer.wrap(FRAMES))).isEqualTo(FRAMES.length);
         }

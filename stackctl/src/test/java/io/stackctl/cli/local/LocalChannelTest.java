@@ -44,7 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Calls as gRPC's own channel makes them, against its own server. */
+/** Checks that {@link LocalChannel} behaves like a standard gRPC channel against a real gRPC server. */
 class LocalChannelTest {
     private static final int ANSWER_BYTES = 8 << 20;
     private static final int METADATA_BYTES = 64 << 10;
@@ -75,7 +75,7 @@ class LocalChannelTest {
     private Server server;
     private LocalChannel channel;
 
-    /** What the server says when it refuses. */
+    /** The status that the server returns from the Refuse method. */
     private Status refusal = Status.OK;
 
     private static MethodDescriptor<byte[], byte[]> method(String name, MethodType type) {
@@ -148,7 +148,7 @@ class LocalChannelTest {
         waiting.countDown();
     }
 
-    /** As many answers as the question says. */
+    /** Sends as many responses as the request specifies. */
     private static void count(byte[] question, StreamObserver<byte[]> answer) {
         for (int at = 0; at < question[0]; at++) {
             answer.onNext(bytes(length(at)));
@@ -156,12 +156,12 @@ class LocalChannelTest {
         answer.onCompleted();
     }
 
-    /** Empty ones, several to a frame, and several frames to one. */
+    /** Covers empty messages, several messages per frame, and messages that span frames. */
     private static int length(int at) {
         return at % 10 * at * 17;
     }
 
-    /** Sends as long as somebody takes it, and says when nobody does. */
+    /** Sends while the client reads, and signals when flow control blocks. */
     private void flood(byte[] question, StreamObserver<byte[]> answer) {
         var call = (ServerCallStreamObserver<byte[]>) answer;
         call.setOnCancelHandler(cancelled::countDown);
@@ -181,7 +181,10 @@ class LocalChannelTest {
         return call(method, CallOptions.DEFAULT, question);
     }
 
-    /** Somebody whose call is not answered; returns when the server has it. {@code failure}: hears how it ends. */
+    /**
+     * Starts a call that gets no response, and returns once the server has received it. {@code failure} receives its
+     * error.
+     */
     private Thread waiting(AtomicReference<Throwable> failure) throws InterruptedException {
         var caller = Thread.ofPlatform().start(() -> {
             try {
@@ -238,7 +241,7 @@ class LocalChannelTest {
 
     @Test
     void aRefusalComesWithItsTextAndAllThatRidesAlong() {
-        // Short ones are plain, long ones in Huffman code, and very long ones take several frames.
+        // Short values are sent literally, long ones are Huffman-coded, and very long ones span several frames.
         for (int length : new int[] {0, 10, 200, 600, 20_000}) {
             refusal = Status.FAILED_PRECONDITION.withDescription("é 100% " + "x".repeat(length));
             assertThatThrownBy(() -> call(REFUSE, bytes(length)))
@@ -313,13 +316,13 @@ class LocalChannelTest {
                         .toList());
     }
 
-    /** As to somebody who reads a log page by page. */
+    /** Simulates a user who reads a log through a pager. */
     @Test
     void theServerIsHeldUpWhileNobodyWantsItsAnswers() throws Exception {
         var call = ClientCalls.blockingV2ServerStreamingCall(channel, FLOOD, CallOptions.DEFAULT, new byte[0]);
         assertThat(call.read()).hasSize(FLOOD_BYTES);
         assertThat(heldUp.await(30, TimeUnit.SECONDS)).isTrue();
-        // What is held up goes on when somebody reads, for longer than the first window lasts.
+        // The server resumes when the client reads, well beyond the initial flow-control window.
         for (int read = 0; read < 300; read++) {
             assertThat(call.read()).hasSize(FLOOD_BYTES);
         }

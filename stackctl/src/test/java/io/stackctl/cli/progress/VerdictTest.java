@@ -49,20 +49,24 @@ class VerdictTest {
 
     static final List<Case> CASES = Stream.of(
                     of("every slot serves", StackPhase.SETTLED, new Verdict.Converged(), WHOLE),
-                    of("a slot does not serve yet", StackPhase.SETTLED, new Verdict.UnderWay(), HALF),
-                    of("all serve but the rollout is watched", StackPhase.ROLLING, new Verdict.UnderWay(), WHOLE),
-                    of("no replicas are wanted", StackPhase.SETTLED, new Verdict.Converged(), replicas(0)),
+                    of("a slot is not serving yet", StackPhase.SETTLED, new Verdict.UnderWay(), HALF),
+                    of(
+                            "all slots serve, but the update is still monitored",
+                            StackPhase.ROLLING,
+                            new Verdict.UnderWay(),
+                            WHOLE),
+                    of("zero replicas are desired", StackPhase.SETTLED, new Verdict.Converged(), replicas(0)),
                     of("a slot was never filled", StackPhase.SETTLED, new Verdict.UnderWay(), replicas(1)),
                     of("a one-shot has completed", StackPhase.SETTLED, new Verdict.Converged(), oneShot(completed(1))),
                     of(
-                            "a one-shot failed and is not tried again",
+                            "a one-shot failed and is not retried",
                             StackPhase.SETTLED,
                             new Verdict.Failed("service init: task 1 on node-b: exit 3 after 2.3s"),
                             oneShot(task(1, io.stackctl.cluster.Phase.FAILED)
                                     .desired(Desired.SHUTDOWN)
                                     .failed("task: non-zero exit (3)", 3, Duration.ofMillis(2300)))),
                     of(
-                            "a global service serves where it can",
+                            "a global service serves on every available node",
                             StackPhase.SETTLED,
                             new Verdict.Converged(),
                             service("agent")
@@ -108,7 +112,7 @@ class VerdictTest {
                     of("the stack is gone", StackPhase.ABSENT, new Verdict.Gone()),
                     of("the stack is being removed", StackPhase.REMOVING, new Verdict.Gone(), WHOLE),
                     of(
-                            "what left the file is still going",
+                            "a pruned service is still being removed",
                             StackPhase.SETTLED,
                             new Verdict.Converged(),
                             WHOLE,
@@ -120,17 +124,17 @@ class VerdictTest {
                     new Case("a newer deploy took over", newer(StackPhase.ROLLING, WHOLE), new Verdict.Superseded(44)),
                     new Case("a newer deploy is done", newer(StackPhase.SETTLED, WHOLE), new Verdict.Superseded(44)),
                     new Case(
-                            "the newer revision is the way back",
+                            "the newer revision is the rollback",
                             newer(
                                     StackPhase.ROLLING,
                                     service("web").progress(BACK).build()),
                             new Verdict.UnderWay()),
                     new Case(
-                            "on the way back one service is there, and others are made anew",
+                            "the rollback has restored one service and is recreating others",
                             newer(StackPhase.ROLLING, Optional.of("revision 43 failed: service new: exit 1"), WHOLE),
                             new Verdict.UnderWay()),
                     new Case(
-                            "the way back is held up, too",
+                            "the rollback is paused too",
                             newer(
                                     StackPhase.PAUSED,
                                     Optional.of("revision 43 failed: service new: exit 1"),
@@ -141,7 +145,7 @@ class VerdictTest {
                             new Verdict.Failed(
                                     "revision 43 failed: service new: exit 1; while rolling back: service web: task 3 failed")),
                     new Case(
-                            "only a service that is gone by now had failed",
+                            "the only failed service has since been removed",
                             newer(
                                     StackPhase.ROLLED_BACK,
                                     Optional.of("revision 43 failed: service new: exit 1"),

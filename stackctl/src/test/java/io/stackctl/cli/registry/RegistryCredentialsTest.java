@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logins from where docker's own tool keeps them: its file, and the programs that the file names. */
+/** Tests reading registry credentials from Docker's config.json and from the credential helpers that it names. */
 class RegistryCredentialsTest {
     private static final String APP = "private.example:5000/app:1";
 
@@ -150,7 +150,7 @@ class RegistryCredentialsTest {
                 .hasMessageNotContaining("c2VjcmV0");
     }
 
-    /** By registry, as the JSON that engines read. */
+    /** Returns the credentials by registry, as the JSON that Docker Engine reads. */
     private Map<String, String> logins(String... images) throws Exception {
         var terminal = new Terminal(
                 new PrintStream(new ByteArrayOutputStream()),

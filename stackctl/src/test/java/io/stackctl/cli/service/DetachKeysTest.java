@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DetachKeysTest {
     private final AtomicInteger detached = new AtomicInteger();
 
-    /** What reaches the process of what is typed. */
+    /** Returns the part of the typed input that reaches the process. */
     private String passed(String keys, InputStream typed) throws CommandException, IOException {
         var watched = DetachKeys.parse(keys).watch(typed, detached::incrementAndGet);
         var passed = new ByteArrayOutputStream();

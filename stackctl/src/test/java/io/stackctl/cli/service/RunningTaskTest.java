@@ -12,7 +12,7 @@ import io.stackctl.cluster.Phase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which container a user means. */
+/** Tests how a service or task name resolves to a running container. */
 class RunningTaskTest {
     private static final List<ServiceState> SERVICES = List.of(
             service("api")

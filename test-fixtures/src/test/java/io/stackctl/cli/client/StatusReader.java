@@ -3,7 +3,7 @@ package io.stackctl.cli.client;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.proto.StackStatusMessage;
 
-/** Reads a manager's word on a stack as the tool does, for tests in other packages. */
+/** Decodes a stack status message as the CLI does, for tests in other packages. */
 public final class StatusReader {
     private StatusReader() {}
 
@@ -11,7 +11,7 @@ public final class StatusReader {
         try {
             return ResponseMessages.status(message);
         } catch (DecodeException e) {
-            throw new AssertionError("the tool does not understand its manager", e);
+            throw new AssertionError("the CLI cannot decode the manager's status message", e);
         }
     }
 }

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
-/** A dashboard over a manager with one node, whose engine is a fake, and the stack demo on it. */
+/** A dashboard for a single-node cluster with a fake engine and a stack named demo. */
 final class Dashboard implements AutoCloseable {
     private final Path folder;
     private final ProcessCluster cluster;
@@ -31,7 +31,7 @@ final class Dashboard implements AutoCloseable {
         deploy("app:1", 2);
     }
 
-    /** The stack's service {@code web}, with that image. */
+    /** Deploys the stack's {@code web} service with the given image. */
     void deploy(String image, int replicas) throws IOException {
         var file = folder.resolve("docker-compose.yml");
         Files.writeString(file, """

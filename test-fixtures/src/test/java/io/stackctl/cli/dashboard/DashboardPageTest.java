@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page in a browser. The script clicks and looks; what happens in the cluster meanwhile it asks for in lines. */
+/** Tests the page in a browser. The script drives the page and prints a line when it needs the cluster to change. */
 @Tag("browser")
 class DashboardPageTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -40,7 +40,7 @@ class DashboardPageTest {
             assertThat(script.waitFor()).isZero();
             var state = dashboard.cluster().state();
             Await.until(
-                    "two tasks of the image before",
+                    "the service is back on the previous image",
                     LIMIT,
                     () -> dashboard
                             .cluster()

@@ -38,7 +38,7 @@ class DashboardTest {
         dashboard.close();
     }
 
-    /** By hand, for no client of the platform says what another site's page would say. */
+    /** Writes the request manually, because the JDK's HTTP clients do not allow the headers of a cross-site request. */
     private Socket send(String method, String path, String... headers) throws IOException {
         var socket = new Socket(page.getHost(), page.getPort());
         socket.setSoTimeout(LIMIT);
@@ -72,7 +72,7 @@ class DashboardTest {
                 return;
             }
         }
-        throw new AssertionError("the stream ended before it came");
+        throw new AssertionError("the stream ended before the expected event");
     }
 
     @Test

@@ -1,4 +1,4 @@
-/** The dashboard over a real manager. */
+/** Tests of the dashboard against a real manager. */
 @NullMarked
 package io.stackctl.cli.dashboard;
 

@@ -49,7 +49,8 @@ class DrainWaitTest {
         assertThat(created.code()).as(created.err()).isZero();
         var drained = run("node update --availability drain --wait --timeout 1s " + node());
         assertThat(drained.code()).as(drained.err()).isEqualTo(5);
-        assertThat(drained.err()).contains("timeout after 1s: " + node() + " is still running web (2); the cluster continues");
+        assertThat(drained.err())
+                .contains("timeout after 1s: " + node() + " is still running web (2); the cluster continues");
     }
 
     @Test

@@ -6,9 +6,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Reads what clients send, and not only what they should. */
+/** Tests parsing what Engine API clients actually send, including undocumented spellings. */
 class RequestObjectTest {
-    /** The SDK for Python says {@code replicated}. */
+    /** The Python SDK sends {@code replicated}. */
     @Test
     void aFieldMayBeginWithASmallLetter() throws Exception {
         var mode = JsonNodeFactory.instance.objectNode();
