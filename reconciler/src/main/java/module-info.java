@@ -14,6 +14,7 @@ module io.stackctl.reconciler {
     exports io.stackctl.release;
     exports io.stackctl.plan;
     exports io.stackctl.schedule;
+    exports io.stackctl.volume;
     exports io.stackctl.reconcile;
     exports io.stackctl.inspect;
     exports io.stackctl.event;

@@ -43,7 +43,8 @@ final class ObjectBinder {
                 volume.located("name"),
                 volume.text("driver"),
                 volume.pairs("driver_opts"),
-                volume.pairs("labels"));
+                volume.pairs("labels"),
+                volume.flag(ObjectForms.DISPOSABLE));
     }
 
     static FileObject fileObject(Yaml.Key key, ValueReader object, Environment environment) {

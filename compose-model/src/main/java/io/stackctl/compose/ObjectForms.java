@@ -55,6 +55,8 @@ final class ObjectForms {
 
     private static final Map<String, Form> EXTERNAL = Map.of("name", Forms::text);
 
+    static final String DISPOSABLE = "x-disposable";
+
     private static final String CLUSTER_SPEC = "x-cluster-spec";
     private static final Form TOPOLOGIES = Forms.list(Forms.mapping(Map.of("segments", Forms::pairs)));
     private static final Map<String, Form> CLUSTER_SPEC_PARTS = Map.of(
@@ -73,9 +75,14 @@ final class ObjectForms {
     static Yaml.Mapping volume(String key, Yaml value, Context context) {
         Yaml.Mapping volume = Forms.apply(mapping(value), VOLUME, context);
         if (!isExternal(volume)) {
-            return clusterSpec(value, context)
-                    .map(spec -> volume.with(CLUSTER_SPEC, spec))
+            Yaml.Mapping own = mapping(value)
+                    .get(DISPOSABLE)
+                    .filter(_ -> context.reading() == Reading.OURS)
+                    .map(flag -> volume.with(DISPOSABLE, flag))
                     .orElse(volume);
+            return clusterSpec(value, context)
+                    .map(spec -> own.with(CLUSTER_SPEC, spec))
+                    .orElse(own);
         }
         for (String conflicting : List.of("driver", "driver_opts", "labels")) {
             volume.entry(conflicting)

@@ -85,6 +85,9 @@ final class MountConverter {
             labels.putAll(scope.labels(volume.get().labels()));
         }
         mount.options().volume().ifPresent(options -> labels.putAll(options.labels()));
+        if (volume.filter(Volume::disposable).isPresent()) {
+            labels.put(MountSpec.Volume.DISPOSABLE_LABEL, "true");
+        }
         Optional<MountSpec.Driver> driver = volume.filter(found -> own)
                 .filter(found ->
                         found.driver().isPresent() || !found.driverOptions().isEmpty())

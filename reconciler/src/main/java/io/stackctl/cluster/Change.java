@@ -51,6 +51,10 @@ public sealed interface Change {
 
     record RemoveQuarantine(Workload workload) implements Change {}
 
+    record PutVolume(LocalVolume volume) implements Change {}
+
+    record RemoveVolume(String name) implements Change {}
+
     record PutAnswer(RequestId request, Answered answered) implements Change {}
 
     /** Removes the request results recorded up to and including a revision. */

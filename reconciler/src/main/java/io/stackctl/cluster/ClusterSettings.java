@@ -26,6 +26,8 @@ import java.util.TreeMap;
  * @param dataPathPort the UDP port on which every node receives overlay network traffic
  * @param dataPathRange the range that gives each node an address, to which other nodes forward routing mesh traffic
  * @param wireguardPort the UDP port on which every node receives the traffic of encrypted networks; 0 for the default
+ * @param waitsForVolumes whether a task waits for a lost or drained node that has its volume, instead of starting
+ *     elsewhere with an empty one; false in a cluster that was created before volumes had locations
  */
 public record ClusterSettings(
         Optional<ClusterId> id,
@@ -39,7 +41,8 @@ public record ClusterSettings(
         SortedMap<NodeId, Instant> removedNodes,
         int dataPathPort,
         Subnet dataPathRange,
-        int wireguardPort) {
+        int wireguardPort,
+        boolean waitsForVolumes) {
     /** The same port as Docker's. Both can use it on one host because their VXLAN IDs differ. */
     public static final int DATA_PATH_PORT = 4789;
 
@@ -61,6 +64,8 @@ public record ClusterSettings(
     private static final int IPV6_FORMAT = 5;
 
     private static final int TASK_NAMES_FORMAT = 6;
+
+    private static final int VOLUME_FORMAT = 6;
 
     /** The maximum number of removed nodes to remember. Bounded because every change rewrites the settings in full. */
     static final int REMOVED_MOST = 500;
@@ -93,6 +98,36 @@ public record ClusterSettings(
     /** Returns the configured WireGuard port, or 0 for the default, which yields to {@link #dataPathPort}. */
     public int chosenWireguardPort() {
         return wireguardPort == usualWireguardPort(dataPathPort) ? 0 : wireguardPort;
+    }
+
+    /** Creates settings with volume failover. */
+    public ClusterSettings(
+            Optional<ClusterId> id,
+            int format,
+            int taskHistory,
+            List<Subnet> addressPools,
+            int poolPrefix,
+            Optional<Subnet> lastSubnet,
+            Duration nodeDownAfter,
+            Optional<Bytes> contentKey,
+            SortedMap<NodeId, Instant> removedNodes,
+            int dataPathPort,
+            Subnet dataPathRange,
+            int wireguardPort) {
+        this(
+                id,
+                format,
+                taskHistory,
+                addressPools,
+                poolPrefix,
+                lastSubnet,
+                nodeDownAfter,
+                contentKey,
+                removedNodes,
+                dataPathPort,
+                dataPathRange,
+                wireguardPort,
+                false);
     }
 
     /** Creates settings with no removed nodes. */
@@ -195,6 +230,28 @@ public record ClusterSettings(
         return format >= TASK_NAMES_FORMAT;
     }
 
+    /** Whether every manager can store the locations of volumes. */
+    public boolean locatesVolumes() {
+        return format >= VOLUME_FORMAT;
+    }
+
+    public ClusterSettings waitingForVolumes(boolean waits) {
+        return new ClusterSettings(
+                id,
+                format,
+                taskHistory,
+                addressPools,
+                poolPrefix,
+                lastSubnet,
+                nodeDownAfter,
+                contentKey,
+                removedNodes,
+                dataPathPort,
+                dataPathRange,
+                wireguardPort,
+                waits);
+    }
+
     public ClusterSettings withWireguardPort(int port) {
         return new ClusterSettings(
                 id,
@@ -208,7 +265,8 @@ public record ClusterSettings(
                 removedNodes,
                 dataPathPort,
                 dataPathRange,
-                port);
+                port,
+                waitsForVolumes);
     }
 
     public ClusterSettings withDataPathPort(int port) {
@@ -224,7 +282,8 @@ public record ClusterSettings(
                 removedNodes,
                 port,
                 dataPathRange,
-                chosenWireguardPort());
+                chosenWireguardPort(),
+                waitsForVolumes);
     }
 
     public ClusterSettings withDataPathRange(Subnet range) {
@@ -240,7 +299,8 @@ public record ClusterSettings(
                 removedNodes,
                 dataPathPort,
                 range,
-                wireguardPort);
+                wireguardPort,
+                waitsForVolumes);
     }
 
     public ClusterSettings afterSubnet(Subnet given) {
@@ -256,7 +316,8 @@ public record ClusterSettings(
                 removedNodes,
                 dataPathPort,
                 dataPathRange,
-                wireguardPort);
+                wireguardPort,
+                waitsForVolumes);
     }
 
     public ClusterSettings withFormat(int written) {
@@ -272,7 +333,8 @@ public record ClusterSettings(
                 removedNodes,
                 dataPathPort,
                 dataPathRange,
-                wireguardPort);
+                wireguardPort,
+                waitsForVolumes);
     }
 
     public ClusterSettings withTaskHistory(int tasks) {
@@ -288,7 +350,8 @@ public record ClusterSettings(
                 removedNodes,
                 dataPathPort,
                 dataPathRange,
-                wireguardPort);
+                wireguardPort,
+                waitsForVolumes);
     }
 
     public ClusterSettings withNodeDownAfter(Duration silence) {
@@ -304,7 +367,8 @@ public record ClusterSettings(
                 removedNodes,
                 dataPathPort,
                 dataPathRange,
-                wireguardPort);
+                wireguardPort,
+                waitsForVolumes);
     }
 
     /** The number of managers that were dropped when another manager recovered from a loss of quorum. */
@@ -335,6 +399,7 @@ public record ClusterSettings(
                 left,
                 dataPathPort,
                 dataPathRange,
-                wireguardPort);
+                wireguardPort,
+                waitsForVolumes);
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param logins the registry credentials of each service; kept out of its specs, which are compared and displayed
  * @param trust empty before the first transaction
  * @param quarantines what the leader has quarantined, so that every manager can report it
+ * @param volumes where node-local volumes are, by name
  */
 public record ClusterState(
         Revision revision,
@@ -29,9 +30,10 @@ public record ClusterState(
         Table<ServiceId, ServiceLogins> logins,
         Answers requests,
         Optional<Trust> trust,
-        Table<Workload, Quarantine> quarantines) {
+        Table<Workload, Quarantine> quarantines,
+        Table<String, LocalVolume> volumes) {
 
-    /** A state without quarantines. */
+    /** A state without quarantines and volumes. */
     public ClusterState(
             Revision revision,
             Instant at,
@@ -62,6 +64,7 @@ public record ClusterState(
                 logins,
                 requests,
                 trust,
+                Table.empty(),
                 Table.empty());
     }
 
@@ -136,6 +139,8 @@ public record ClusterState(
             case Change.PutQuarantine(var quarantine) ->
                 quarantines(quarantines.with(quarantine.workload(), quarantine));
             case Change.RemoveQuarantine(var workload) -> quarantines(quarantines.without(workload));
+            case Change.PutVolume(var volume) -> volumes(volumes.with(volume.name(), volume));
+            case Change.RemoveVolume(var name) -> volumes(volumes.without(name));
             case Change.NoteUse _ -> this;
         };
     }
@@ -157,6 +162,7 @@ public record ClusterState(
                         logins.values().map(Change.PutLogins::new),
                         tasks.values().map(Change.PutTask::new),
                         quarantines.values().map(Change.PutQuarantine::new),
+                        volumes.values().map(Change.PutVolume::new),
                         requests.keys()
                                 .map(key -> new Change.PutAnswer(
                                         key, requests.get(key).orElseThrow())))
@@ -203,7 +209,8 @@ public record ClusterState(
                 logins,
                 answers,
                 trust,
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState settings(ClusterSettings value) {
@@ -222,7 +229,8 @@ public record ClusterState(
                 logins,
                 requests,
                 trust,
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState nodes(Table<NodeId, Node> table) {
@@ -241,7 +249,8 @@ public record ClusterState(
                 logins,
                 requests,
                 trust,
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState stacks(Table<StackId, Stack> table) {
@@ -260,7 +269,8 @@ public record ClusterState(
                 logins,
                 requests,
                 trust,
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState services(Table<ServiceId, Service> table) {
@@ -279,7 +289,8 @@ public record ClusterState(
                 logins,
                 requests,
                 trust,
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState specs(Table<SpecKey, ServiceSpec> table) {
@@ -298,7 +309,8 @@ public record ClusterState(
                 logins,
                 requests,
                 trust,
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState tasks(TaskTable table) {
@@ -317,7 +329,8 @@ public record ClusterState(
                 logins,
                 requests,
                 trust,
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState networks(Table<NetworkId, Network> table) {
@@ -336,7 +349,8 @@ public record ClusterState(
                 logins,
                 requests,
                 trust,
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState contents(
@@ -356,7 +370,8 @@ public record ClusterState(
                 logins,
                 requests,
                 trust,
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState logins(Table<ServiceId, ServiceLogins> table) {
@@ -375,7 +390,8 @@ public record ClusterState(
                 table,
                 requests,
                 trust,
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState trust(Trust value) {
@@ -394,12 +410,33 @@ public record ClusterState(
                 logins,
                 requests,
                 Optional.of(value),
-                quarantines);
+                quarantines,
+                volumes);
     }
 
     private ClusterState quarantines(Table<Workload, Quarantine> table) {
         return new ClusterState(
                 revision, at, settings, nodes, stacks, services, specs, tasks, networks, secrets, configs, logins,
-                requests, trust, table);
+                requests, trust, table, volumes);
+    }
+
+    private ClusterState volumes(Table<String, LocalVolume> table) {
+        return new ClusterState(
+                revision,
+                at,
+                settings,
+                nodes,
+                stacks,
+                services,
+                specs,
+                tasks,
+                networks,
+                secrets,
+                configs,
+                logins,
+                requests,
+                trust,
+                quarantines,
+                table);
     }
 }

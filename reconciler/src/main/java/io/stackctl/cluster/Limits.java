@@ -101,5 +101,14 @@ public final class Limits {
     /** The maximum number of names per attached container. */
     public static final int ATTACHED_NAMES = 4;
 
+    /** The number of node-local volumes whose location is recorded. */
+    public static final int VOLUMES = 100_000;
+
+    /** With this many claims on one volume, those of removed services are dropped. */
+    public static final int VOLUME_CLAIMS = 1_000;
+
+    /** How long a move or an import keeps tasks stopped after its last renewal. */
+    public static final Duration VOLUME_TRANSFER_LEASE = Duration.ofSeconds(30);
+
     private Limits() {}
 }

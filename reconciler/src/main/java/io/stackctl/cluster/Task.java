@@ -34,6 +34,9 @@ public record Task(
         Optional<String> waiting,
         Revision placed,
         boolean moving) {
+    /** The start of {@link #waiting} when a node-local volume holds the task back. */
+    public static final String VOLUME_WAIT = "waiting for its data: ";
+
     public Task {
         addresses = List.copyOf(addresses);
     }
@@ -147,6 +150,12 @@ public record Task(
                 && attempts.total() > 0
                 && attempts.consecutive() == 0
                 && now.isBefore(notBefore);
+    }
+
+    /** Returns why a node-local volume holds the task back; empty if none does. */
+    public Optional<String> volumeWait() {
+        return waiting.filter(why -> staying() && why.startsWith(VOLUME_WAIT))
+                .map(why -> why.substring(VOLUME_WAIT.length()));
     }
 
     public Task wanting(Desired other) {

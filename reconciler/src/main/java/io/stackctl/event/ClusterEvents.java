@@ -85,6 +85,8 @@ public final class ClusterEvents {
                     Change.RemoveTask _,
                     Change.PutLogins _,
                     Change.RemoveLogins _,
+                    Change.PutVolume _,
+                    Change.RemoveVolume _,
                     Change.PutAnswer _,
                     Change.RemoveAnswers _ -> {
                 // These changes are covered by other events or are of no interest to users.

@@ -13,6 +13,10 @@ final class TaskEvents {
     static void look(ClusterEvents events, TaskKey key) {
         var was = events.before().tasks().get(key).map(Task::phase).orElse(Phase.NEW);
         var is = events.after().tasks().get(key);
+        var wait = is.flatMap(Task::volumeWait);
+        if (wait.isPresent() && !wait.equals(events.before().tasks().get(key).flatMap(Task::volumeWait))) {
+            tell(events, is.orElseThrow(), "waiting", wait.get());
+        }
         if (is.isEmpty()
                 || is.get().phase() == was
                 || !(is.get().phase() == Phase.RUNNING || is.get().phase().terminal())) {

@@ -7,8 +7,17 @@ import java.util.List;
  *
  * @param nodes the number of new tasks per node name; nodes with none are omitted
  * @param waiting the tasks that would stay pending
+ * @param volumes the node-local volumes that tie the stack's tasks to nodes
  */
-public record PlacementPreview(List<NodeCount> nodes, List<Waiting> waiting) {
+public record PlacementPreview(List<NodeCount> nodes, List<Waiting> waiting, List<Volume> volumes) {
+    /** The names of the nodes that hold a volume, and of those on which it would be created. */
+    public record Volume(String name, List<String> nodes, List<String> newNodes) {
+        public Volume {
+            nodes = List.copyOf(nodes);
+            newNodes = List.copyOf(newNodes);
+        }
+    }
+
     /** The number of new tasks on one node. */
     public record NodeCount(String node, int tasks) {}
 
@@ -20,5 +29,11 @@ public record PlacementPreview(List<NodeCount> nodes, List<Waiting> waiting) {
     public PlacementPreview {
         nodes = List.copyOf(nodes);
         waiting = List.copyOf(waiting);
+        volumes = List.copyOf(volumes);
+    }
+
+    /** Creates a preview without volumes. */
+    public PlacementPreview(List<NodeCount> nodes, List<Waiting> waiting) {
+        this(nodes, waiting, List.of());
     }
 }

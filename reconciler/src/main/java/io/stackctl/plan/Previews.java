@@ -2,6 +2,7 @@ package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
@@ -12,20 +13,28 @@ import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Placements;
 import io.stackctl.schedule.Scheduler;
 import io.stackctl.spec.Rollout;
+import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeScheduler;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Previews how the scheduler would place a plan's tasks on the current nodes. */
 final class Previews {
     private final PlanDraft draft;
     private final ClusterState after;
+    private final VolumeScheduler volumes;
     private int imagined;
 
     private Previews(PlanDraft draft, ClusterState after) {
         this.draft = draft;
         this.after = after;
+        this.volumes = new VolumeScheduler(VolumeCheck.withoutPruned(draft, after));
     }
 
     /** Returns the steps, marking the start-first updates that must stop the old task first. */
@@ -55,23 +64,82 @@ final class Previews {
         var loads = NodeLoads.of(after, draft.context().now());
         return TaskCounts.live(after, planned.after())
                 .limit(Limits.SLOTS_LOOKED_AT)
-                .anyMatch(task -> Scheduler.needsRoomOf(loads, planned.after().spec(), bound(task), task));
-    }
-
-    private static Optional<NodeId> bound(Task task) {
-        return task.slot() instanceof Slot.OnNode(var node) ? Optional.of(node) : Optional.empty();
+                .anyMatch(task -> Scheduler.needsRoomOf(
+                        loads, planned.after().spec(), volumes.onlyNode(after, planned.spec(), task.slot()), task));
     }
 
     private PlacementPreview placement() {
         var loads = NodeLoads.of(after, draft.context().now());
         var groups = new ArrayList<Group>();
+        var withVolumes = new ArrayList<PlannedService>();
         for (var planned : draft.planned) {
-            if (planned.moves()) {
+            if (planned.moves()
+                    && VolumeMount.any(planned.spec())
+                    && !planned.spec().mode().onEachNode()) {
+                withVolumes.add(planned);
+            } else if (planned.moves()) {
                 groups.add(group(loads, planned));
             }
         }
-        var placements = Scheduler.place(loads, groups);
-        return new PlacementPreview(nodes(placements), waiting(placements));
+        var nodes = new TreeMap<TaskKey, NodeId>();
+        var reasons = new TreeMap<TaskKey, String>();
+        var located = after;
+        withVolumes.sort(Comparator.comparing(PlannedService::spec, VolumeScheduler.ORDER));
+        for (var planned : withVolumes) {
+            for (var slot : newSlots(loads, planned)) {
+                switch (volumes.place(located, loads, planned.after().spec(), slot)) {
+                    case VolumeScheduler.Decision.Placed(var node, var records) -> {
+                        nodes.put(key(planned), node);
+                        located = located.with(records);
+                    }
+                    case VolumeScheduler.Decision.Waiting(var reason) -> reasons.put(key(planned), reason);
+                }
+            }
+        }
+        var others = Scheduler.place(loads, groups);
+        nodes.putAll(others.nodes());
+        reasons.putAll(others.reasons());
+        var placements = new Placements(nodes, reasons);
+        return new PlacementPreview(nodes(placements), waiting(placements), volumes(located));
+    }
+
+    /** The slots that would get a new task. The tasks that they replace are taken off the loads. */
+    private List<Slot> newSlots(NodeLoads loads, PlannedService planned) {
+        var slots = new LinkedHashSet<>(VolumeCheck.slots(after, planned));
+        TaskCounts.live(after, planned.after()).forEach(task -> {
+            if (planned.replacesTasks()) {
+                loads.remove(task);
+            } else {
+                slots.remove(task.slot());
+            }
+        });
+        return List.copyOf(slots);
+    }
+
+    /** {@code located}: the state with the locations that the new tasks would record. */
+    private List<PlacementPreview.Volume> volumes(ClusterState located) {
+        return draft.planned.stream()
+                .flatMap(planned -> VolumeMount.of(planned.spec()).stream())
+                .filter(VolumeMount::pins)
+                .map(VolumeMount::name)
+                .distinct()
+                .sorted()
+                .flatMap(name -> located.volumes().get(name).stream())
+                .filter(volume -> !volume.nodes().isEmpty())
+                .map(volume -> {
+                    var before = after.volumes().get(volume.name()).orElseGet(() -> LocalVolume.named(volume.name()));
+                    return new PlacementPreview.Volume(
+                            volume.name(), names(volume, before::isOn), names(volume, node -> !before.isOn(node)));
+                })
+                .toList();
+    }
+
+    private List<String> names(LocalVolume volume, Predicate<NodeId> selected) {
+        return volume.nodes().stream()
+                .filter(selected)
+                .map(node -> VolumeReasons.name(after, node))
+                .sorted()
+                .toList();
     }
 
     /** Returns the tasks that would be created, and removes the tasks that they replace from the loads. */

@@ -12,7 +12,11 @@ final class ServiceChecks {
             ReservationCheck.check(draft);
         }
         if (draft.refusals.isEmpty() && !draft.options().allowPending()) {
-            PlacementCheck.check(draft, draft.state().with(draft.changes));
+            var after = draft.state().with(draft.changes);
+            PlacementCheck.check(draft, after);
+            if (draft.refusals.isEmpty()) {
+                VolumeCheck.check(draft, after);
+            }
         }
     }
 }

@@ -78,6 +78,7 @@ public final class StackPlanner {
     private static StackPlan accepted(PlanDraft draft, ClusterState after, boolean recordsDrift) {
         draft.steps.sort(Comparator.comparing(PlanStep::subject));
         long from = draft.revision().map(StackRevision::number).orElse(0L);
+        var placement = Previews.placement(draft, after);
         if (changesNothing(draft, recordsDrift)) {
             return new StackPlan(
                     draft.spec().name(),
@@ -86,8 +87,8 @@ public final class StackPlanner {
                     from,
                     draft.steps,
                     Drifts.of(draft),
-                    PlacementPreview.NOTHING,
-                    lastingWarnings(draft, after),
+                    new PlacementPreview(List.of(), List.of(), placement.volumes()),
+                    lastingWarnings(draft, after, placement),
                     List.of());
         }
         var preDeploys = new PreDeploys(draft);
@@ -99,8 +100,8 @@ public final class StackPlanner {
                 from + 1,
                 Previews.steps(draft, after),
                 Drifts.of(draft),
-                Previews.placement(draft, after),
-                Stream.concat(warnings(draft, after).stream(), preDeploys.warnings.stream())
+                placement,
+                Stream.concat(warnings(draft, after, placement).stream(), preDeploys.warnings.stream())
                         .toList(),
                 changes);
     }
@@ -137,17 +138,18 @@ public final class StackPlanner {
                 .anyMatch(spec -> spec.name().equals(planned.spec().name()));
     }
 
-    private static List<String> warnings(PlanDraft draft, ClusterState after) {
+    private static List<String> warnings(PlanDraft draft, ClusterState after, PlacementPreview placement) {
         var warnings = new ArrayList<>(NetworkPlanner.warnings(draft));
         warnings.addAll(SharedNames.warnings(draft));
-        warnings.addAll(lastingWarnings(draft, after));
+        warnings.addAll(lastingWarnings(draft, after, placement));
         return warnings;
     }
 
     /** The warnings that are repeated on every deploy, even one that changes nothing. */
-    private static List<String> lastingWarnings(PlanDraft draft, ClusterState after) {
+    private static List<String> lastingWarnings(PlanDraft draft, ClusterState after, PlacementPreview placement) {
         var warnings = new ArrayList<>(NetworkPlanner.lastingWarnings(draft));
         warnings.addAll(VolumeWarnings.of(draft, after));
+        warnings.addAll(VolumeSharing.warnings(draft, placement.volumes()));
         for (var spec : draft.spec().services()) {
             if (spec.schedule().isPresent() && spec.mode() instanceof Mode.ReplicatedJob job && job.completions() > 1) {
                 warnings.add("service %s: each run of x-schedule has one task; replicas: %d has no effect"

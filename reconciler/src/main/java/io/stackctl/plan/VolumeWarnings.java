@@ -129,12 +129,12 @@ final class VolumeWarnings {
     /** Warns if a service stores data on a node's local disk but may be scheduled on other nodes. */
     private Optional<String> staysBehind(PlannedService planned) {
         var volumes = named(planned.spec())
-                .filter(MountSpec.Volume::onNodeDisk)
+                .filter(volume -> volume.onNodeDisk() && !volume.disposable())
                 .map(volume -> volume.name().orElseThrow())
                 .distinct()
                 .toList();
         boolean moves = planned.spec().mode() instanceof Mode.Replicated(int replicas) && replicas > 0;
-        if (volumes.isEmpty() || !moves) {
+        if (volumes.isEmpty() || !moves || after.settings().waitsForVolumes()) {
             return Optional.empty();
         }
         var nodes = after.nodes()
@@ -147,6 +147,11 @@ final class VolumeWarnings {
                 : Capacity.onEach(after, planned.after().spec(), nodes).possible();
         if (fitting < 2) {
             return Optional.empty();
+        }
+        if (after.settings().locatesVolumes()) {
+            return Optional.of(
+                    "service " + planned.after().name() + " starts with empty volumes (" + String.join(", ", volumes)
+                            + ") on another node if its node is lost or drained. To make it wait for its data, run: stackctl swarm update --volume-failover=false");
         }
         var where = TaskCounts.live(after, planned.after())
                 .flatMap(task -> task.node().stream())

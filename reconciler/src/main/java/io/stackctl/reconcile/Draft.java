@@ -15,6 +15,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.Workload;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeScheduler;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,7 @@ final class Draft {
     private Optional<Revision> followed = Optional.empty();
     private final AddressBook addresses = new AddressBook();
     private final NetworkNames networks;
+    private final VolumeScheduler volumes;
     private ClusterState state;
     private int births;
     private int characters;
@@ -55,6 +57,7 @@ final class Draft {
         this.ids = ids;
         this.agenda = agenda;
         this.networks = new NetworkNames(this, state);
+        this.volumes = new VolumeScheduler(state);
     }
 
     ClusterState state() {
@@ -86,6 +89,10 @@ final class Draft {
 
     NetworkNames networks() {
         return networks;
+    }
+
+    VolumeScheduler volumes() {
+        return volumes;
     }
 
     Ids ids() {

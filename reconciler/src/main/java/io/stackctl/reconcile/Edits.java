@@ -3,6 +3,7 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.ConfigId;
+import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Revision;
@@ -39,6 +40,8 @@ final class Edits {
     private final TreeSet<ConfigId> configs = new TreeSet<>();
     private final ModifiedKeys<ServiceId, ServiceLogins> logins =
             new ModifiedKeys<>(Change.PutLogins::new, Change.RemoveLogins::new);
+    private final ModifiedKeys<String, LocalVolume> volumes =
+            new ModifiedKeys<>(Change.PutVolume::new, Change.RemoveVolume::new);
     private Optional<Revision> answers = Optional.empty();
     private boolean settings;
 
@@ -52,6 +55,7 @@ final class Edits {
                 + secrets.size()
                 + configs.size()
                 + logins.size()
+                + volumes.size()
                 + (answers.isPresent() ? 1 : 0)
                 + (settings ? 1 : 0);
     }
@@ -78,6 +82,8 @@ final class Edits {
             case Change.RemoveConfig(var id) -> configs.add(id);
             case Change.PutLogins(var left) -> logins.add(left.service());
             case Change.RemoveLogins(var service) -> logins.add(service);
+            case Change.PutVolume(var volume) -> volumes.add(volume.name());
+            case Change.RemoveVolume(var name) -> volumes.add(name);
             case Change.RemoveAnswers(var through) -> answers = Optional.of(through);
             case Change.PutTrust _,
                     Change.PutNode _,
@@ -111,6 +117,7 @@ final class Edits {
         secrets.forEach(id -> changes.add(new Change.RemoveSecret(id)));
         configs.forEach(id -> changes.add(new Change.RemoveConfig(id)));
         logins.collect(before.logins(), after.logins(), changes);
+        volumes.collect(before.volumes(), after.volumes(), changes);
         answers.ifPresent(through -> changes.add(new Change.RemoveAnswers(through)));
         return changes;
     }

@@ -95,7 +95,10 @@ public final class Memo {
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
     private static boolean sameSurroundings(ClusterState before, ClusterState now) {
-        return before.nodes() == now.nodes() && before.settings() == now.settings() && before.stacks() == now.stacks();
+        return before.nodes() == now.nodes()
+                && before.settings() == now.settings()
+                && before.stacks() == now.stacks()
+                && before.volumes() == now.volumes();
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.

@@ -12,10 +12,14 @@ import io.stackctl.schedule.NodeLoads;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Placements;
 import io.stackctl.schedule.Scheduler;
+import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeScheduler;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Assigns tasks to nodes, and records the reason on each task that cannot be scheduled. */
 final class Placer implements Stage {
@@ -29,8 +33,15 @@ final class Placer implements Stage {
             return;
         }
         var loads = NodeLoads.of(draft.state(), draft.now());
-        placeTogether(draft, loads, candidates);
-        for (var candidate : candidates) {
+        // Tasks with data go first: they have the least choice.
+        var byVolumes = candidates.stream()
+                .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))));
+        byVolumes.getOrDefault(true, List.of()).stream()
+                .sorted(Comparator.comparing(candidate -> draft.spec(candidate.task()), VolumeScheduler.ORDER))
+                .forEach(candidate -> placeWithVolumes(draft, loads, candidate));
+        var others = byVolumes.getOrDefault(false, List.of());
+        placeTogether(draft, loads, others);
+        for (var candidate : others) {
             if (!candidate.forerunners().isEmpty() || candidate.beside().isPresent()) {
                 placeAlone(draft, loads, candidate);
             }
@@ -101,14 +112,41 @@ final class Placer implements Stage {
         var placements =
                 Scheduler.place(loads, List.of(Group.of(task.spec(), loads.demand(task.spec()), List.of(task))));
         candidate.forerunners().forEach(loads::add);
-        var blocker = candidate.beside().filter(_ -> placements.nodes().isEmpty());
-        var bound = Group.Wanted.of(task).bound();
-        if (blocker.isPresent() && Scheduler.needsRoomOf(loads, task.spec(), bound, blocker.get())) {
-            draft.put(task.following(blocker.get().id()));
-            draft.keepAwake(candidate.service());
-            return;
+        if (!placements.nodes().isEmpty()
+                || !waitsForRoom(draft, loads, candidate, Group.Wanted.of(task).bound())) {
+            settle(draft, candidate, placements);
         }
-        settle(draft, candidate, placements);
+    }
+
+    private static void placeWithVolumes(Draft draft, NodeLoads loads, Candidate candidate) {
+        var task = candidate.task();
+        candidate.forerunners().forEach(loads::remove);
+        var decision = draft.volumes().place(draft.state(), loads, task.spec(), task.slot());
+        candidate.forerunners().forEach(loads::add);
+        switch (decision) {
+            case VolumeScheduler.Decision.Placed(var node, var records) ->
+                place(draft, candidate.service(), task, node, records);
+            case VolumeScheduler.Decision.Waiting(var reason) -> {
+                if (!waitsForRoom(
+                        draft,
+                        loads,
+                        candidate,
+                        draft.volumes().onlyNode(draft.state(), draft.spec(task), task.slot()))) {
+                    refuse(draft, candidate.service(), task, reason);
+                }
+            }
+        }
+    }
+
+    /** Switches the slot to stop-first if only the old task keeps the new one from fitting. */
+    private static boolean waitsForRoom(Draft draft, NodeLoads loads, Candidate candidate, Optional<NodeId> bound) {
+        var task = candidate.task();
+        var blocker = candidate.beside().filter(old -> Scheduler.needsRoomOf(loads, task.spec(), bound, old));
+        blocker.ifPresent(old -> {
+            draft.put(task.following(old.id()));
+            draft.keepAwake(candidate.service());
+        });
+        return blocker.isPresent();
     }
 
     private static void settle(Draft draft, Candidate candidate, Placements placements) {
@@ -117,15 +155,16 @@ final class Placer implements Stage {
         if (node == null) {
             refuse(draft, candidate.service(), task, placements.reasons().getOrDefault(task.key(), "no suitable node"));
         } else {
-            place(draft, candidate.service(), task, node);
+            place(draft, candidate.service(), task, node, List.of());
         }
     }
 
-    private static void place(Draft draft, Service service, Task task, NodeId node) {
+    private static void place(Draft draft, Service service, Task task, NodeId node, List<Change> volumes) {
         switch (Addresses.gateways(draft, task, node)) {
             case Addresses.Given.Missing(var why, var _) -> refuse(draft, service, task, why);
             case Addresses.Given.Changes(var gateways) -> {
                 var changes = new ArrayList<Change>(gateways);
+                changes.addAll(volumes);
                 changes.add(new Change.PutTask(task.on(node, draft.now(), ReachabilityGate.placedIn(draft, task))));
                 if (draft.put(changes)) {
                     Addresses.hold(draft, gateways);

@@ -71,7 +71,7 @@ public final class Rebalance {
         return spec.container().mounts().stream()
                 .filter(MountSpec.Volume.class::isInstance)
                 .map(MountSpec.Volume.class::cast)
-                .filter(volume -> volume.name().isPresent() && volume.onNodeDisk())
+                .filter(volume -> volume.onNodeDisk() && !volume.disposable())
                 .findFirst()
                 .flatMap(MountSpec.Volume::name);
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,27 @@ public final class Scheduler {
             placeFree(loads, group, nodes, reasons);
         }
         return new Placements(nodes, reasons);
+    }
+
+    /** Places one task on the best of the eligible nodes, and adds it to the loads. Empty if none can take it. */
+    public static Optional<NodeId> placeOne(NodeLoads loads, SpecKey spec, Predicate<NodeId> eligible) {
+        var demand = loads.demand(spec);
+        Predicate<NodeCandidate> listed =
+                candidate -> eligible.test(candidate.node().id());
+        return SpreadBranch.over(
+                        loads.partition(demand.placement().preferences()),
+                        loads.seats(spec),
+                        listed.and(Filters.suits(demand)))
+                .take(demand)
+                .map(candidate -> candidate.node().id());
+    }
+
+    /** Explains why a task fits on no node, or not on the given one, in Docker's words. */
+    public static String whyNot(NodeLoads loads, SpecKey spec, Optional<NodeId> node) {
+        var demand = loads.demand(spec);
+        return node.flatMap(id -> loads.seat(id, spec))
+                .map(candidate -> Rejections.of(demand, candidate))
+                .orElseGet(() -> Rejections.among(demand, loads.seats(spec)));
     }
 
     private static void placeBound(

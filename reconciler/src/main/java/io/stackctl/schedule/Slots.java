@@ -7,6 +7,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +41,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
             return runs(places, spec.schedule().get().keep());
         }
         return switch (spec.mode()) {
-            case Mode.Replicated(int replicas) -> replicated(places, replicas);
+            case Mode.Replicated(int replicas) -> replicated(spec, places, replicas);
             case Mode.ReplicatedJob(int _, int completions) -> completed(places, completions);
             case Mode.Global _, Mode.GlobalJob _ -> onEachNode(spec, places, nodes);
         };
@@ -76,7 +77,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         return new Slots(kept.reversed(), surplus, List.of(), kept.size());
     }
 
-    private static Slots replicated(List<Place> places, int replicas) {
+    private static Slots replicated(ServiceSpec spec, List<Place> places, int replicas) {
         var used = new ArrayList<Place>();
         var surplus = new ArrayList<Place>();
         for (var place : places) {
@@ -85,7 +86,8 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         if (used.size() <= replicas) {
             return new Slots(used, surplus, free(used, replicas - used.size()), replicas);
         }
-        var order = ScaleDown.keepFirst(used);
+        // A restarted stack fills the lowest slots, so those must be the ones whose data was in use.
+        var order = hasData(spec) ? used : ScaleDown.keepFirst(used);
         surplus.addAll(order.subList(replicas, order.size()));
         var kept = new ArrayList<>(order.subList(0, replicas));
         kept.sort(Comparator.comparing(Place::slot));
@@ -140,5 +142,13 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
                 .<Slot>map(node -> new Slot.OnNode(node.id()))
                 .toList();
         return new Slots(kept, surplus, missing, kept.size() + missing.size());
+    }
+
+    private static boolean hasData(ServiceSpec spec) {
+        return spec.container().mounts().stream()
+                .anyMatch(mount -> mount instanceof MountSpec.Volume volume
+                        && volume.onNodeDisk()
+                        && !volume.readOnly()
+                        && !volume.disposable());
     }
 }

@@ -31,7 +31,7 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
         return over(partition, seats, Filters.suits(demand));
     }
 
-    private static SpreadBranch over(Partition partition, List<NodeCandidate> seats, Predicate<NodeCandidate> suits) {
+    static SpreadBranch over(Partition partition, List<NodeCandidate> seats, Predicate<NodeCandidate> suits) {
         var branch = new SpreadBranch(partition.label());
         var own = new ArrayList<NodeCandidate>(partition.nodes().size());
         for (int node : partition.nodes()) {

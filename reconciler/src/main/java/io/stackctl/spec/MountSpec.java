@@ -29,6 +29,9 @@ public sealed interface MountSpec {
             SortedMap<String, String> labels,
             Optional<Driver> driver)
             implements MountSpec {
+        /** With the value {@code true}, this label lets tasks move away from the volume. {@code x-disposable} sets it. */
+        public static final String DISPOSABLE_LABEL = "io.stackctl.disposable";
+
         public Volume {
             labels = Immutable.sorted((Map<String, String>) labels);
         }
@@ -48,6 +51,11 @@ public sealed interface MountSpec {
             return name.isPresent()
                     && maker.name().equals(LOCAL)
                     && !maker.options().containsKey("device");
+        }
+
+        /** Whether tasks may move away from the data, as they may from a cache. */
+        public boolean disposable() {
+            return "true".equals(labels.get(DISPOSABLE_LABEL));
         }
 
         /** Whether the volume has a driver or labels, as every non-external volume of a stack does. */

@@ -132,6 +132,8 @@ public record Pictures(
                         Change.PutAnswer _,
                         Change.PutQuarantine _,
                         Change.RemoveQuarantine _,
+                        Change.PutVolume _,
+                        Change.RemoveVolume _,
                         Change.RemoveAnswers _,
                         Change.NoteUse _ -> {}
             }

@@ -26,6 +26,7 @@ import io.stackctl.cli.doctor.ManagerChecks;
 import io.stackctl.cli.doctor.OverlapChecks;
 import io.stackctl.cli.doctor.RouteChecks;
 import io.stackctl.cli.doctor.TaskChecks;
+import io.stackctl.cli.doctor.VolumeChecks;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.wire.Build;
@@ -156,8 +157,10 @@ final class DoctorCommand implements Callable<Integer> {
                     .ifPresent(swarm -> found.addAll(
                             AddressChecks.ofPools(swarm.addressPools(), swarm.usedSubnets(), swarm.poolSubnets())));
             found.addAll(Ipv6Checks.of(nodes.nodes(), networks));
+            var tasks = client.tasks(Optional.empty(), List.of());
+            found.addAll(VolumeChecks.of(tasks, status.swarm().flatMap(Responses.SwarmSettings::volumeFailover)));
             found.addAll(TaskChecks.of(TaskRows.warnings(
-                    client.tasks(Optional.empty(), List.of()),
+                    tasks,
                     TaskRows.filters(List.of()),
                     new TaskRows.Options(
                             false, false, true, false, context.clock().instant()))));

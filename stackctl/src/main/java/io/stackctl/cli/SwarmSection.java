@@ -63,6 +63,7 @@ final class SwarmSection {
         line(text, "  Election Tick", swarm.electionTicks());
         text.append(" Dispatcher:\n");
         line(text, "  Heartbeat Period", Durations.human(swarm.nodeDownAfter()));
+        swarm.volumeFailover().ifPresent(failover -> line(text, "  Volume Failover", failover));
         text.append(" CA Configuration:\n");
         line(text, "  Expiry Duration", Durations.human(swarm.certificateLife()));
         if (!swarm.externals().isEmpty()) {

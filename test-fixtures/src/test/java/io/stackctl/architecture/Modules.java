@@ -16,6 +16,7 @@ final class Modules {
         "io.stackctl.cluster..",
         "io.stackctl.schedule..",
         "io.stackctl.release..",
+        "io.stackctl.volume..",
         "io.stackctl.plan..",
         "io.stackctl.view..",
         "io.stackctl.reconcile..",

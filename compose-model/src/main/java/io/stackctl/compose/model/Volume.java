@@ -12,4 +12,17 @@ public record Volume(
         Optional<Located<String>> name,
         Optional<String> driver,
         SortedMap<String, String> driverOptions,
-        SortedMap<String, String> labels) {}
+        SortedMap<String, String> labels,
+        boolean disposable) {
+    /** Creates a volume without {@code x-disposable}. */
+    public Volume(
+            String key,
+            Span span,
+            boolean external,
+            Optional<Located<String>> name,
+            Optional<String> driver,
+            SortedMap<String, String> driverOptions,
+            SortedMap<String, String> labels) {
+        this(key, span, external, name, driver, driverOptions, labels, false);
+    }
+}

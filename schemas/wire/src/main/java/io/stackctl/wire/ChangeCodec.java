@@ -69,6 +69,8 @@ public final class ChangeCodec {
                 message.setPutQuarantine(QuarantineCodec.toMessage(quarantine));
             case Change.RemoveQuarantine(var workload) ->
                 message.setRemoveQuarantine(QuarantineCodec.toMessage(workload));
+            case Change.PutVolume(var volume) -> message.setPutVolume(VolumeCodec.toMessage(volume));
+            case Change.RemoveVolume(var name) -> message.setRemoveVolume(name);
             case Change.RemoveAnswers(var through) -> message.setRemoveAnswers(through.value());
             case Change.NoteUse(var task, var use, var user) ->
                 message.setNoteUse(NoteUseMessage.newBuilder()
@@ -114,6 +116,8 @@ public final class ChangeCodec {
                         answered(message.getPutAnswer().getAnswered()));
             case PUT_QUARANTINE -> new Change.PutQuarantine(QuarantineCodec.read(message.getPutQuarantine()));
             case REMOVE_QUARANTINE -> new Change.RemoveQuarantine(QuarantineCodec.read(message.getRemoveQuarantine()));
+            case PUT_VOLUME -> new Change.PutVolume(VolumeCodec.read(message.getPutVolume()));
+            case REMOVE_VOLUME -> new Change.RemoveVolume(message.getRemoveVolume());
             case REMOVE_ANSWERS -> new Change.RemoveAnswers(new Revision(message.getRemoveAnswers()));
             case NOTE_USE ->
                 new Change.NoteUse(

@@ -17,6 +17,7 @@ import io.stackctl.wire.proto.NodeCountMessage;
 import io.stackctl.wire.proto.PlanActionMessage;
 import io.stackctl.wire.proto.PlanMessage;
 import io.stackctl.wire.proto.PlanStepMessage;
+import io.stackctl.wire.proto.PlannedVolumeMessage;
 import io.stackctl.wire.proto.RemadeMessage;
 import io.stackctl.wire.proto.ResumedMessage;
 import io.stackctl.wire.proto.ScaledMessage;
@@ -47,6 +48,12 @@ public final class PlanCodec {
                         .setService(waiting.service())
                         .setTasks(waiting.tasks())
                         .setReason(waiting.reason())));
+        plan.placement()
+                .volumes()
+                .forEach(volume -> message.addVolumes(PlannedVolumeMessage.newBuilder()
+                        .setName(volume.name())
+                        .addAllNodes(volume.nodes())
+                        .addAllNewNodes(volume.newNodes())));
         return message.build();
     }
 
@@ -66,7 +73,11 @@ public final class PlanCodec {
                         Decoding.each(
                                 message.getWaitingList(),
                                 waiting -> new PlacementPreview.Waiting(
-                                        waiting.getService(), waiting.getTasks(), waiting.getReason()))),
+                                        waiting.getService(), waiting.getTasks(), waiting.getReason())),
+                        Decoding.each(
+                                message.getVolumesList(),
+                                volume -> new PlacementPreview.Volume(
+                                        volume.getName(), volume.getNodesList(), volume.getNewNodesList()))),
                 List.of());
     }
 

@@ -13,6 +13,7 @@ public final class SettingsCodec {
     public static ClusterSettingsMessage toMessage(ClusterSettings settings) {
         var message = ClusterSettingsMessage.newBuilder()
                 .setFormat(settings.format())
+                .setWaitsForVolumes(settings.waitsForVolumes())
                 .setTaskHistory(settings.taskHistory())
                 .setPoolPrefix(settings.poolPrefix())
                 .setNodeDownAfter(Scalars.toMessage(settings.nodeDownAfter()));
@@ -54,6 +55,7 @@ public final class SettingsCodec {
                 message.hasDataPathRange()
                         ? Scalars.fromMessage(message.getDataPathRange())
                         : ClusterSettings.DATA_PATH_RANGE,
-                message.getWireguardPort());
+                message.getWireguardPort(),
+                message.getWaitsForVolumes());
     }
 }

@@ -232,6 +232,7 @@ public final class ResponseMessages {
                 Duration.ofSeconds(cluster.getCertificateLifeSeconds()),
                 List.copyOf(cluster.getExternalsList()),
                 cluster.getPoolSubnets(),
-                cluster.getUsedSubnets());
+                cluster.getUsedSubnets(),
+                cluster.hasVolumeFailover() ? Optional.of(cluster.getVolumeFailover()) : Optional.empty());
     }
 }

@@ -159,6 +159,8 @@ public final class Responses {
      * @param externals the addresses of the external CAs
      * @param poolSubnets the number of subnets in the pools; 0 from older managers
      * @param usedSubnets the number of those subnets that are in use
+     * @param volumeFailover whether tasks leave their volumes behind when a node is lost; empty until all managers know
+     *     volume locations
      */
     public record SwarmSettings(
             List<String> addressPools,
@@ -170,7 +172,8 @@ public final class Responses {
             Duration certificateLife,
             List<String> externals,
             long poolSubnets,
-            long usedSubnets) {}
+            long usedSubnets,
+            Optional<Boolean> volumeFailover) {}
 
     /** The status of the Docker Engine. {@code problem} is empty while the engine responds. */
     public record Engine(String socket, String version, String problem) {}

@@ -120,7 +120,8 @@ public final class SwarmClient {
             Optional<List<Trust.External>> externals,
             Optional<Integer> dataPathPort,
             String dataPathRange,
-            Optional<Integer> wireguardPort) {}
+            Optional<Integer> wireguardPort,
+            Optional<Boolean> volumeFailover) {}
 
     /**
      * Changes to the connected node: its addresses, a manager to contact, and how it routes published ports. Empty
@@ -245,6 +246,7 @@ public final class SwarmClient {
         update.nodeDownAfter().map(Duration::toMillis).ifPresent(request::setNodeDownAfterMillis);
         update.certificateLife().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
         update.autolock().ifPresent(request::setAutolock);
+        update.volumeFailover().ifPresent(request::setVolumeFailover);
         update.dataPathPort().ifPresent(request::setDataPathPort);
         update.wireguardPort().ifPresent(request::setWireguardPort);
         request.setDataPathRange(update.dataPathRange());

@@ -10,7 +10,9 @@ import io.stackctl.cli.output.Durations;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -45,6 +47,12 @@ final class DrainWait {
                         + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: "
                         + left);
                 return ExitCode.SUCCESS;
+            }
+            var pinned = pinned(node);
+            if (!pinned.isEmpty()) {
+                context.tell(name + " keeps running tasks that cannot leave without their data:");
+                pinned.forEach(line -> context.tell("  " + line));
+                return ExitCode.CANNOT_BE_PLACED;
             }
             if (!left.equals(told)) {
                 context.tell(name + " is still running " + left);
@@ -84,5 +92,23 @@ final class DrainWait {
     private static boolean isDown(Responses.Tasks look, NodeId node) {
         return look.nodes().stream()
                 .anyMatch(found -> found.id().equals(node) && found.status().state() == Node.State.DOWN);
+    }
+
+    /** Describes the node's remaining tasks if a volume holds back every one of them; empty while any can still move. */
+    private List<String> pinned(NodeId node) throws ClusterException, InterruptedException {
+        var lines = new ArrayList<String>();
+        for (var service : client.tasks(Optional.empty(), List.of()).services()) {
+            for (var place : Place.all(service.tasks())) {
+                if (place.tasks().stream()
+                        .anyMatch(task -> task.alive() && task.node().equals(Optional.of(node)))) {
+                    var wait = place.newest().volumeWait();
+                    if (wait.isEmpty() || place.staying().size() < 2) {
+                        return List.of();
+                    }
+                    lines.add(service.name() + "." + place.slot().suffix() + ": " + wait.get());
+                }
+            }
+        }
+        return lines;
     }
 }

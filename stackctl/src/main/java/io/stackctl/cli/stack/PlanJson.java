@@ -39,6 +39,15 @@ final class PlanJson {
                 .put("warnings", items(preview.warnings(), Value::of))
                 .put("unchecked", items(preview.unchecked(), Value::of))
                 .put(
+                        "volumes",
+                        items(
+                                plan.placement().volumes(),
+                                volume -> new PlanJson()
+                                        .put("name", Value.of(volume.name()))
+                                        .put("nodes", Value.of(volume.nodes()))
+                                        .put("new_nodes", Value.of(volume.newNodes()))
+                                        .value()))
+                .put(
                         "placed",
                         items(
                                 plan.placement().nodes(),

@@ -58,12 +58,14 @@ public final class PlanPrinter {
             kept();
             drift();
             lines.addAll(notes);
+            volumes();
             return lines;
         }
         lines.add(plan.stack() + "  revision " + plan.from() + " -> " + plan.to() + " (not applied)");
         plan.steps().forEach(this::step);
         drift();
         lines.addAll(notes);
+        volumes();
         placement();
         var sum = plan.summary();
         lines.add("Plan: %d to create, %d to change (%s), %d to remove.   plan %s"
@@ -165,6 +167,19 @@ public final class PlanPrinter {
                         field.after().orElse("absent"),
                         field.before().orElse("absent"),
                         plan.from());
+    }
+
+    private void volumes() {
+        for (var volume : plan.placement().volumes()) {
+            var places = new ArrayList<String>();
+            if (!volume.nodes().isEmpty()) {
+                places.add("on " + String.join(", ", volume.nodes()));
+            }
+            if (!volume.newNodes().isEmpty()) {
+                places.add("will be created on " + String.join(", ", volume.newNodes()));
+            }
+            lines.add("Volume " + volume.name() + ": " + String.join("; ", places));
+        }
     }
 
     private void placement() {

@@ -61,6 +61,15 @@ public final class UpdateClusterCommand implements Callable<Integer> {
             description = "Change manager autolocking setting")
     private Optional<Boolean> autolock = Optional.empty();
 
+    @Option(
+            names = "--volume-failover",
+            arity = "0..1",
+            fallbackValue = "true",
+            paramLabel = "true|false",
+            description = "When a node is lost or drained, start its tasks elsewhere with empty volumes (true), "
+                    + "or let them wait for their data (false)")
+    private Optional<Boolean> volumeFailover = Optional.empty();
+
     @Mixin
     private final ExternalAuthorityOption externals = new ExternalAuthorityOption();
 
@@ -99,7 +108,8 @@ public final class UpdateClusterCommand implements Callable<Integer> {
                             externals.given() ? Optional.of(externals.externals()) : Optional.empty(),
                             dataPaths.port,
                             dataPaths.range,
-                            dataPaths.wireguardPort));
+                            dataPaths.wireguardPort,
+                            volumeFailover));
             context.printLine("Swarm updated.");
             if (unlockKey.isPresent()) {
                 UnlockKeyCommand.printUnlock(context, unlockKey.get());
@@ -140,6 +150,7 @@ public final class UpdateClusterCommand implements Callable<Integer> {
                 || certificateLife.isPresent()
                 || nodeDownAfter.isPresent()
                 || autolock.isPresent()
+                || volumeFailover.isPresent()
                 || externals.given()
                 || dataPaths.given();
     }

@@ -140,7 +140,8 @@ final class ClusterCalls {
                 UnlockKey.create(),
                 message.hasDataPathPort() ? Optional.of(message.getDataPathPort()) : Optional.empty(),
                 range(message.getDataPathRange()),
-                message.hasWireguardPort() ? Optional.of(message.getWireguardPort()) : Optional.empty())));
+                message.hasWireguardPort() ? Optional.of(message.getWireguardPort()) : Optional.empty(),
+                message.hasVolumeFailover() ? Optional.of(message.getVolumeFailover()) : Optional.empty())));
         var reply = UpdateClusterReply.newBuilder().setRevision(revision.value());
         if (tellsKey) {
             UnlockKeys.of(publisher.state()).map(UnlockKey::text).ifPresent(reply::setUnlockKey);

@@ -38,6 +38,9 @@ public final class ClusterDescription {
                 .setElectionTicks(RaftStore.HEARTBEATS_OF_ELECTION);
         var use = PoolUse.of(state);
         message.setPoolSubnets(use.all()).setUsedSubnets(use.used());
+        if (settings.locatesVolumes()) {
+            message.setVolumeFailover(!settings.waitsForVolumes());
+        }
         add(message, state, trust);
         return message.build();
     }

@@ -53,7 +53,8 @@ public final class ClusterRequests {
             UnlockKey fresh,
             Optional<Integer> dataPathPort,
             Optional<Subnet> dataPathRange,
-            Optional<Integer> wireguardPort)
+            Optional<Integer> wireguardPort,
+            Optional<Boolean> volumeFailover)
             implements Request<Revision> {
         @Override
         public String reason() {
@@ -70,7 +71,10 @@ public final class ClusterRequests {
                     .or(() -> wireguardPort.flatMap(port -> DataPathCheck.ofPort(state, port)))
                     .or(() -> DataPathCheck.ofPorts(
                             dataPathPort.orElse(state.settings().dataPathPort()),
-                            wireguardPort.orElse(state.settings().chosenWireguardPort())));
+                            wireguardPort.orElse(state.settings().chosenWireguardPort())))
+                    .or(() -> volumeFailover
+                            .filter(failover -> !failover && !state.settings().locatesVolumes())
+                            .map(_ -> "volume failover cannot be turned off until all managers are upgraded"));
             if (trouble.isPresent()) {
                 return new Planned.Refused<>(Refusal.of(Refusal.Kind.INVALID, trouble.get()));
             }
@@ -85,6 +89,10 @@ public final class ClusterRequests {
             settings = dataPathPort.map(settings::withDataPathPort).orElse(settings);
             settings = dataPathRange.map(settings::withDataPathRange).orElse(settings);
             settings = wireguardPort.map(settings::withWireguardPort).orElse(settings);
+            settings = volumeFailover
+                    .map(failover -> !failover)
+                    .map(settings::waitingForVolumes)
+                    .orElse(settings);
             if (!settings.equals(state.settings())) {
                 changes.add(new Change.PutSettings(settings));
             }

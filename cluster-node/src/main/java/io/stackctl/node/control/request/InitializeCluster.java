@@ -127,7 +127,10 @@ public record InitializeCluster(
                 context.now());
         var sealed = trust.withUnlockKey(unlockKey.map(key -> UnlockKeys.seal(contentKey, key)));
         return new Planned.Accepted<>(
-                List.of(new Change.PutSettings(settings), new Change.PutTrust(sealed), new Change.PutNode(first)),
+                List.of(
+                        new Change.PutSettings(settings.waitingForVolumes(settings.locatesVolumes())),
+                        new Change.PutTrust(sealed),
+                        new Change.PutNode(first)),
                 _ -> true);
     }
 

@@ -32,7 +32,8 @@ class ClusterRequestsTest {
                 UnlockKey.create(),
                 Optional.of(dataPath).filter(port -> port > 0),
                 Optional.empty(),
-                Optional.of(wireguard).filter(port -> port > 0));
+                Optional.of(wireguard).filter(port -> port > 0),
+                Optional.empty());
         return switch (request.plan(with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
             case Request.Planned.Refused<?>(var why) -> why.sentence();
             case Request.Planned.Accepted<?> accepted -> {

@@ -1,0 +1,102 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Slot;
+import io.stackctl.plan.Refusal.Unplaceable;
+import io.stackctl.schedule.Capacity;
+import io.stackctl.schedule.Place;
+import io.stackctl.schedule.Slots;
+import io.stackctl.volume.VolumeAffinity;
+import io.stackctl.volume.VolumeMount;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeScheduler;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Refuses a service that cannot run where its data is. */
+final class VolumeCheck {
+    private VolumeCheck() {}
+
+    /** {@code planned}: the state with the plan's changes. */
+    static void check(PlanDraft draft, ClusterState planned) {
+        var services = draft.planned.stream()
+                .filter(service -> service.moves() && VolumeMount.any(service.spec()))
+                .toList();
+        if (services.isEmpty()) {
+            return;
+        }
+        var after = withoutPruned(draft, planned);
+        var volumes = new VolumeScheduler(after);
+        for (var service : services) {
+            var slots = slots(after, service);
+            var obstacles = slots.stream()
+                    .map(slot -> volumes.allowed(after, service.spec(), slot))
+                    .flatMap(allowed -> obstacle(after, service, allowed).stream())
+                    .toList();
+            if (!obstacles.isEmpty()) {
+                draft.refusals.add(new Unplaceable(
+                        service.after().name(),
+                        slots.size() - obstacles.size(),
+                        slots.size(),
+                        obstacles.stream().distinct().toList()));
+            }
+        }
+    }
+
+    /** The data of a service that is pruned, as in a rename, passes to the services that remain. */
+    static ClusterState withoutPruned(PlanDraft draft, ClusterState state) {
+        return state.with(draft.steps.stream()
+                .filter(step ->
+                        step instanceof PlanStep.Remove && step.subject().kind() == ObjectKind.SERVICE)
+                .flatMap(step -> Owners.service(state, step.subject().name()).stream())
+                .filter(service -> draft.planned.stream()
+                        .noneMatch(planned -> planned.after().id().equals(service.id())))
+                .<Change>map(service -> new Change.PutService(
+                        service.onTheWayOut(draft.context().now())))
+                .toList());
+    }
+
+    /** The slots that the service will have; one for a job, all of whose tasks go to the same node. */
+    static List<Slot> slots(ClusterState state, PlannedService service) {
+        if (service.spec().mode().onEachNode()) {
+            return List.of();
+        }
+        if (VolumeMount.isOneOff(service.spec())) {
+            return List.of(new Slot.Replica(1));
+        }
+        var slots = Slots.of(
+                service.spec(), Place.all(state.tasks().of(service.after().id())), state.nodes());
+        return Stream.concat(slots.kept().stream().map(Place::slot), slots.missing().stream())
+                .toList();
+    }
+
+    private static Optional<Unplaceable.NodeReason> obstacle(
+            ClusterState state, PlannedService service, VolumeAffinity.Nodes allowed) {
+        return switch (allowed) {
+            case VolumeAffinity.Nodes.Any _, VolumeAffinity.Nodes.Preferred _ -> Optional.empty();
+            case VolumeAffinity.Nodes.Split(var volumes) ->
+                Optional.of(new Unplaceable.NodeReason("all nodes", VolumeReasons.split(state, volumes)));
+            case VolumeAffinity.Nodes.Only(var nodes, var volume) -> {
+                var existing = nodes.stream().filter(state.nodes()::contains).toList();
+                if (existing.isEmpty()) {
+                    yield Optional.of(new Unplaceable.NodeReason(
+                            VolumeReasons.name(state, nodes.first()),
+                            "holds volume " + volume + ", but was removed from the cluster; "
+                                    + VolumeReasons.lost(volume)));
+                }
+                var capacity = Capacity.onEach(state, service.after().spec(), existing);
+                yield capacity.reasons().stream()
+                        .filter(_ -> capacity.possible() == 0)
+                        .findFirst()
+                        .map(
+                                reason -> new Unplaceable.NodeReason(
+                                        VolumeReasons.name(state, reason.node()),
+                                        "holds volume " + volume + ", but cannot run the service: " + reason.reason()
+                                                + "; " + VolumeReasons.move(volume)
+                                                + " and deploy again, or set x-disposable: true on the volume to start with an empty one"));
+            }
+        };
+    }
+}

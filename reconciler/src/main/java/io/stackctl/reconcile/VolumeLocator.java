@@ -1,0 +1,94 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.Place;
+import io.stackctl.volume.VolumeMount;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Records the volumes of tasks that already have a node: after an upgrade, after a volume stops being disposable, and
+ * when a node returns before its task has failed over. Runs first, so that no replacement is placed without them.
+ */
+final class VolumeLocator implements Stage {
+    @Override
+    public void run(Draft draft) {
+        if (!draft.state().settings().locatesVolumes()) {
+            return;
+        }
+        var services = draft.services().stream()
+                .filter(service -> !service.removing() && VolumeMount.any(draft.spec(service)))
+                .sorted(Comparator.comparing(service -> VolumeMount.isOneOff(draft.spec(service))))
+                .toList();
+        for (var service : services) {
+            var places = draft.roster(service).places();
+            if (VolumeMount.isOneOff(draft.spec(service))) {
+                places.reversed().forEach(place -> locateJob(draft, place));
+            } else {
+                places.forEach(place -> locate(draft, place));
+            }
+        }
+    }
+
+    private static void locate(Draft draft, Place place) {
+        var staying = place.staying();
+        if (staying.size() == 1 && runsOnReadyNode(draft, staying.getFirst())) {
+            record(draft, staying.getFirst(), _ -> true);
+        } else if (place.inUse()) {
+            lastWithData(place).ifPresent(task -> record(draft, task, volume -> isUnknown(draft, volume, task)));
+        }
+    }
+
+    /** Earlier runs may have landed beside the data, so a job locates only volumes that nothing else has located. */
+    private static void locateJob(Draft draft, Place place) {
+        lastWithData(place)
+                .ifPresent(task -> record(draft, task, volume -> volume.copies().isEmpty()));
+    }
+
+    private static boolean runsOnReadyNode(Draft draft, Task task) {
+        return task.phase() == Phase.RUNNING
+                && task.node()
+                        .flatMap(draft.state().nodes()::get)
+                        .filter(node -> node.status().state() == Node.State.READY && node.keepsTasks())
+                        .isPresent();
+    }
+
+    /** The oldest task that fills the slot, or else the last one that ran. */
+    private static Optional<Task> lastWithData(Place place) {
+        return Stream.concat(
+                        place.staying().stream(),
+                        place.tasks().reversed().stream()
+                                .filter(task -> task.status().container().isPresent()))
+                .filter(task -> task.node().isPresent())
+                .findFirst();
+    }
+
+    /** A retired copy was given up on purpose. */
+    private static boolean isUnknown(Draft draft, LocalVolume volume, Task task) {
+        var node = task.node().orElseThrow();
+        return task.slot() instanceof Slot.Replica(int slot)
+                && !volume.claims()
+                        .contains(new LocalVolume.Claim(draft.spec(task).name(), slot))
+                && (volume.isOn(node) || !volume.copies().containsKey(node));
+    }
+
+    /** {@code wanted}: asked about each volume as it is recorded so far. */
+    private static void record(Draft draft, Task task, Predicate<LocalVolume> wanted) {
+        var state = draft.state();
+        for (var change : draft.volumes()
+                .records(state, draft.spec(task), task.slot(), task.node().orElseThrow())) {
+            if (change instanceof Change.PutVolume(var volume)
+                    && wanted.test(
+                            state.volumes().get(volume.name()).orElseGet(() -> LocalVolume.named(volume.name())))) {
+                draft.put(change);
+            }
+        }
+    }
+}

@@ -1,0 +1,243 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.LocalVolume.Claim;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Slot;
+import io.stackctl.schedule.Constraints;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Decides which nodes the volumes of one slot allow. */
+public final class VolumeAffinity {
+    /** The nodes that a task's volumes allow. */
+    public sealed interface Nodes {
+        /** No data exists yet, or none that the task needs. */
+        record Any() implements Nodes {}
+
+        /** No data exists yet, and the other services of the volume can run on these nodes too. */
+        record Preferred(SortedSet<NodeId> nodes) implements Nodes {}
+
+        /** These nodes have the data of {@code volume}, and of the task's other volumes. */
+        record Only(SortedSet<NodeId> nodes, String volume) implements Nodes {}
+
+        /** No node has all of the task's volumes. */
+        record Split(List<LocalVolume> volumes) implements Nodes {}
+    }
+
+    private final ClusterState state;
+    private final Supplier<VolumeUsers> users;
+    private final ServiceSpec spec;
+    private final Predicate<Node> allowed;
+    private final List<VolumeMount> mounts;
+    private final List<LocalVolume> located;
+    private final Claim claim;
+
+    VolumeAffinity(ClusterState state, Supplier<VolumeUsers> users, ServiceSpec spec, Slot slot) {
+        this.state = state;
+        this.users = users;
+        this.spec = spec;
+        this.allowed = Constraints.all(spec.placement().constraints());
+        this.mounts = VolumeRecords.pinning(state, spec, slot);
+        this.located = mounts.stream()
+                .flatMap(mount -> state.volumes().get(mount.name()).stream())
+                .filter(volume -> !holders(volume).isEmpty())
+                .toList();
+        this.claim = VolumeRecords.claim(spec, slot);
+    }
+
+    Nodes nodes() {
+        if (mounts.isEmpty()) {
+            return new Nodes.Any();
+        }
+        var claimed =
+                located.stream().filter(volume -> claimed(volume).isPresent()).toList();
+        return claimed.isEmpty() ? unclaimed() : pinned(claimed);
+    }
+
+    private Nodes pinned(List<LocalVolume> claimed) {
+        var node = claimed(claimed.getFirst()).orElseThrow();
+        for (var volume : located) {
+            boolean there = claimed(volume)
+                    .map(node::equals)
+                    .orElseGet(() -> volume.isOn(node) || getsOwnCopy(volume) || hasAnotherReplicaWith(volume));
+            if (!there) {
+                return new Nodes.Split(List.of(claimed.getFirst(), volume));
+            }
+        }
+        return new Nodes.Only(
+                Immutable.sorted(List.of(node)), claimed.getFirst().name());
+    }
+
+    private Nodes unclaimed() {
+        var needed = located.stream().filter(volume -> !getsOwnCopy(volume)).toList();
+        if (needed.isEmpty()) {
+            return located.isEmpty() ? firstPlacement() : new Nodes.Any();
+        }
+        var siblings = siblings();
+        var holders = holders(needed.getFirst());
+        needed.forEach(volume -> holders.retainAll(holders(volume)));
+        if (holders.isEmpty()) {
+            return siblings.isEmpty() ? apart(needed) : new Nodes.Any();
+        }
+        var sharers = sharers(needed);
+        if (!siblings.isEmpty()) {
+            // A further replica spreads, unless another service's data is what it needs.
+            int most = sharers.isEmpty() && writes() ? 1 : replicasPerNode();
+            holders.removeIf(node -> siblings.getOrDefault(node, 0) >= most || !allows(node));
+            if (holders.isEmpty()) {
+                return new Nodes.Any();
+            }
+        }
+        narrow(holders, this::allows);
+        narrow(holders, node -> sharers.contains(node));
+        if (VolumeMount.isOneOff(spec)) {
+            // Every run must see the same copy.
+            var first = needed.getFirst()
+                    .claims()
+                    .values()
+                    .filter(node -> holders.contains(node))
+                    .findFirst();
+            holders.retainAll(List.of(first.orElse(holders.first())));
+        }
+        return new Nodes.Only(holders, needed.getFirst().name());
+    }
+
+    /** Chooses among the nodes where everything that will have to join this task can run. */
+    private Nodes firstPlacement() {
+        var volumes =
+                users.get().connected(mounts.stream().map(VolumeMount::name).toList());
+        var common = commonNodes(volumes);
+        for (var name : volumes) {
+            state.volumes().get(name).ifPresent(volume -> narrow(common, volume::isOn));
+        }
+        return common.isEmpty() || common.size() == state.nodes().size()
+                ? new Nodes.Any()
+                : new Nodes.Preferred(common);
+    }
+
+    /** If constraints keep the volumes' services apart, no move could bring the volumes together. */
+    private Nodes apart(List<LocalVolume> needed) {
+        if (!commonNodes(needed.stream().map(LocalVolume::name).toList()).isEmpty()) {
+            return new Nodes.Split(needed);
+        }
+        return new Nodes.Only(holders(needed.getFirst()), needed.getFirst().name());
+    }
+
+    private SortedSet<NodeId> commonNodes(Collection<String> volumes) {
+        var constraints = Constraints.all(volumes.stream()
+                .flatMap(users.get()::pinned)
+                .flatMap(user -> user.spec().placement().constraints().stream())
+                .distinct()
+                .toList());
+        var nodes = new TreeSet<NodeId>();
+        state.nodes().values().filter(constraints).forEach(node -> nodes.add(node.id()));
+        return nodes;
+    }
+
+    /** Whether constraints keep this service away from data that belongs to another service. */
+    private boolean getsOwnCopy(LocalVolume volume) {
+        return holders(volume).stream().noneMatch(this::allows)
+                && users.get()
+                        .pinned(volume.name())
+                        .anyMatch(user -> !isOwn(user.spec().name()));
+    }
+
+    private boolean hasAnotherReplicaWith(LocalVolume volume) {
+        return siblings().keySet().stream().anyMatch(volume::isOn);
+    }
+
+    /** The node of this slot's data. A pre-deploy command or a {@code run} uses the data of its service's first replica. */
+    private Optional<NodeId> claimed(LocalVolume volume) {
+        var own = RunOnce.source(spec).isPresent()
+                ? volume.claims().keys().filter(other -> isOwn(other.service())).findFirst()
+                : Optional.of(claim).filter(_ -> !VolumeMount.isOneOff(spec));
+        return own.flatMap(volume.claims()::get).filter(node -> !VolumeRecords.failsOver(state, node));
+    }
+
+    /** How many other replicas of this service have their data on each node. */
+    private SortedMap<NodeId, Integer> siblings() {
+        var counts = new TreeMap<NodeId, Integer>();
+        if (VolumeMount.isOneOff(spec)) {
+            return counts;
+        }
+        var slots = new TreeMap<Claim, NodeId>();
+        var inUse = VolumeRecords.inUse(state, spec);
+        for (var volume : located) {
+            volume.claims().forEach((other, node) -> {
+                if (isOwn(other.service()) && !other.equals(claim) && inUse.test(other)) {
+                    slots.put(other, node);
+                }
+            });
+        }
+        slots.values().forEach(node -> counts.merge(node, 1, Integer::sum));
+        return counts;
+    }
+
+    /** The nodes where other existing services have their data in these volumes. */
+    private SortedSet<NodeId> sharers(List<LocalVolume> volumes) {
+        var nodes = new TreeSet<NodeId>();
+        for (var volume : volumes) {
+            var others = users.get()
+                    .pinned(volume.name())
+                    .map(user -> user.spec().name())
+                    .filter(name -> !isOwn(name))
+                    .toList();
+            volume.claims().forEach((other, node) -> {
+                if (others.contains(other.service())) {
+                    nodes.add(node);
+                }
+            });
+        }
+        return nodes;
+    }
+
+    private int replicasPerNode() {
+        if (spec.ports().stream()
+                .anyMatch(port -> port.mode() == PortSpec.PublishMode.HOST
+                        && port.published().isPresent())) {
+            return 1;
+        }
+        int most = spec.placement().maxReplicasPerNode();
+        return most == 0 ? Integer.MAX_VALUE : most;
+    }
+
+    private boolean writes() {
+        return mounts.stream().anyMatch(mount -> !mount.readOnly());
+    }
+
+    private boolean isOwn(String service) {
+        return service.equals(claim.service());
+    }
+
+    /** True for a removed node: its data still counts until an operator forgets it. */
+    private boolean allows(NodeId node) {
+        return state.nodes().get(node).map(allowed::test).orElse(true);
+    }
+
+    private SortedSet<NodeId> holders(LocalVolume volume) {
+        var nodes = volume.nodes();
+        nodes.removeIf(node -> VolumeRecords.failsOver(state, node));
+        return nodes;
+    }
+
+    /** Keeps the preferred nodes, if there are any. */
+    private static void narrow(SortedSet<NodeId> nodes, Predicate<NodeId> preferred) {
+        if (nodes.stream().anyMatch(preferred)) {
+            nodes.removeIf(preferred.negate());
+        }
+    }
+}

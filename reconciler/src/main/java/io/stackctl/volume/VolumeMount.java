@@ -1,0 +1,99 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Platform;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.template.GoTemplate;
+import io.stackctl.template.TemplateException;
+import io.stackctl.view.TaskPlaceholders;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A named, node-local volume as one task mounts it.
+ *
+ * @param name with its placeholders expanded
+ * @param pins whether the task has to run where the data is: false for a disposable volume and for a global service
+ */
+public record VolumeMount(String name, boolean readOnly, boolean pins) {
+    /** Bounds the work of one template; a name needs a few steps. */
+    private static final long TEMPLATE_WORK = 10_000;
+
+    /** Whether the spec mounts any named, node-local volume. Cheaper than {@link #of}. */
+    public static boolean any(ServiceSpec spec) {
+        for (var mount : spec.container().mounts()) {
+            if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether the spec is that of a job, a pre-deploy command or a {@code run}. Their slots have no data of their own. */
+    public static boolean isOneOff(ServiceSpec spec) {
+        return spec.mode().job() || RunOnce.source(spec).isPresent();
+    }
+
+    /** The volumes of the slot's tasks, each once and in the order of their names. */
+    public static List<VolumeMount> of(ServiceSpec spec, Slot slot) {
+        var mounts = new TreeMap<String, VolumeMount>();
+        for (var mount : spec.container().mounts()) {
+            if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk()) {
+                boolean pins = !volume.disposable() && !spec.mode().onEachNode();
+                stableName(volume.name().orElseThrow(), spec, slot)
+                        .ifPresent(name ->
+                                mounts.merge(name, new VolumeMount(name, volume.readOnly(), pins), VolumeMount::both));
+            }
+        }
+        return List.copyOf(mounts.values());
+    }
+
+    /** The volumes of all slots of the service. */
+    public static List<VolumeMount> of(ServiceSpec spec) {
+        var mounts = new TreeMap<String, VolumeMount>();
+        int slots = spec.mode() instanceof Mode.Replicated(int replicas) && hasPlaceholders(spec) ? replicas : 1;
+        for (int slot = 1; slot <= Math.max(1, slots); slot++) {
+            of(spec, new Slot.Replica(slot)).forEach(mount -> mounts.put(mount.name(), mount));
+        }
+        return List.copyOf(mounts.values());
+    }
+
+    private static VolumeMount both(VolumeMount one, VolumeMount other) {
+        return new VolumeMount(one.name, one.readOnly && other.readOnly, one.pins || other.pins);
+    }
+
+    private static boolean hasPlaceholders(ServiceSpec spec) {
+        return spec.container().mounts().stream()
+                .anyMatch(mount -> mount instanceof MountSpec.Volume volume
+                        && volume.name().orElse("").contains("{{"));
+    }
+
+    /** Empty if the name depends on the node or on an ID: no later task could find such a volume by moving. */
+    private static Optional<String> stableName(String name, ServiceSpec spec, Slot slot) {
+        if (!name.contains("{{")) {
+            return Optional.of(name);
+        }
+        try {
+            var template = GoTemplate.parse(name, TaskPlaceholders.FUNCTIONS);
+            var expanded = expand(template, spec, slot, "a");
+            return Optional.of(expanded).filter(expand(template, spec, slot, "b")::equals);
+        } catch (TemplateException _) {
+            // The agent rejects the task with the template's error.
+            return Optional.empty();
+        }
+    }
+
+    private static String expand(GoTemplate template, ServiceSpec spec, Slot slot, String id) {
+        var task = new TaskKey(new ServiceId(id), new TaskId(id));
+        return template.applyStrictly(
+                TaskPlaceholders.data(task, slot, spec, new NodeId(id), id, new Platform(id, id)), TEMPLATE_WORK);
+    }
+}

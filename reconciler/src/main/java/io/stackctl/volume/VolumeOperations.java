@@ -1,0 +1,273 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.LocalVolume.Copy;
+import io.stackctl.cluster.LocalVolume.Transfer;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Task;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The state changes of the {@code volume} commands. A transfer is begun, renewed while data is copied, and then
+ * committed or abandoned. Until the commit, the recorded location is the old one, so whatever fails, tasks restart
+ * with the complete copy.
+ */
+public final class VolumeOperations {
+    /** The changes of an operation, or why it is refused. */
+    public sealed interface Outcome {
+        record Accepted(List<Change> changes) implements Outcome {
+            public Accepted {
+                changes = List.copyOf(changes);
+            }
+        }
+
+        record Refused(String reason) implements Outcome {}
+    }
+
+    private VolumeOperations() {}
+
+    /** The volume and all that must move with it, because a task on the node mounts them together. Sorted by name. */
+    public static List<LocalVolume> group(ClusterState state, String name, NodeId from) {
+        var users = VolumeUsers.of(state);
+        var found = new TreeMap<String, LocalVolume>();
+        var open = new ArrayDeque<>(List.of(name));
+        while (!open.isEmpty()) {
+            var volume = state.volumes().get(open.remove()).filter(known -> known.isOn(from));
+            if (volume.isEmpty() || found.put(volume.get().name(), volume.get()) != null) {
+                continue;
+            }
+            var claims = volume.get().claimsOn(from);
+            // The claims of removed services count too: a new deploy needs their volumes together.
+            state.volumes()
+                    .values()
+                    .filter(other -> claims.stream()
+                            .anyMatch(claim -> other.claims().get(claim).equals(Optional.of(from))))
+                    .forEach(other -> open.add(other.name()));
+            users.pinned(volume.get().name())
+                    .filter(user -> VolumeMount.isOneOff(user.spec()))
+                    .flatMap(user -> VolumeMount.of(user.spec()).stream())
+                    .filter(VolumeMount::pins)
+                    .forEach(mount -> open.add(mount.name()));
+        }
+        return List.copyOf(found.values());
+    }
+
+    /** Begins to move the volume's {@link #group}. The reconciler then stops the tasks that mount it on either node. */
+    public static Outcome beginMove(ClusterState state, String name, NodeId from, NodeId to, String id, Instant now) {
+        var group = group(state, name, from);
+        if (group.isEmpty()) {
+            return refused("volume " + name + " is not on node " + VolumeReasons.name(state, from));
+        }
+        if (from.equals(to)) {
+            return refused("volume " + name + " is already on node " + VolumeReasons.name(state, to));
+        }
+        for (var volume : group) {
+            if (volume.isOn(to) && !volume.claimsOn(to).isEmpty()) {
+                return refused("node " + VolumeReasons.name(state, to) + " has its own copy of volume " + volume.name()
+                        + ", with the data of service "
+                        + volume.claimsOn(to).getFirst().service() + "; choose another node");
+            }
+        }
+        return begin(state, group, new Transfer(id, Optional.of(from), to, now.plus(Limits.VOLUME_TRANSFER_LEASE)));
+    }
+
+    /** Begins to write the volume on the node, which then holds a current copy. */
+    public static Outcome beginImport(ClusterState state, String name, NodeId to, String id, Instant now) {
+        var volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
+        if (!volume.nodes().isEmpty() && !volume.isOn(to)) {
+            return refused("volume " + name + " is on " + VolumeReasons.names(state, volume.nodes())
+                    + "; import it there, or first " + VolumeReasons.lost(name));
+        }
+        if (!state.volumes().contains(name) && state.volumes().size() >= Limits.VOLUMES) {
+            return refused(VolumeReasons.tooMany(name));
+        }
+        return begin(
+                state, List.of(volume), new Transfer(id, Optional.empty(), to, now.plus(Limits.VOLUME_TRANSFER_LEASE)));
+    }
+
+    private static Outcome begin(ClusterState state, List<LocalVolume> volumes, Transfer transfer) {
+        if (!state.settings().locatesVolumes()) {
+            return refused("the cluster does not record volume locations until all managers are upgraded");
+        }
+        if (state.nodes()
+                .get(transfer.to())
+                .filter(node -> node.status().state() == Node.State.READY)
+                .isEmpty()) {
+            return refused("node " + VolumeReasons.name(state, transfer.to()) + " is not ready");
+        }
+        var changes = new ArrayList<Change>();
+        for (var volume : volumes) {
+            if (volume.transfer().isPresent()) {
+                return busy(state, volume);
+            }
+            var once = tasks(state, volume.name(), transfer::involves)
+                    .filter(task ->
+                            task.wanted() && VolumeMount.isOneOff(state.spec(task.spec())) && !lost(state, task))
+                    .findFirst();
+            if (once.isPresent()) {
+                return refused("job " + state.spec(once.get().spec()).name() + " is using volume " + volume.name()
+                        + "; wait until it has finished, or stop it");
+            }
+            // An old copy stays marked as such, so that a retry does not take it for disposable.
+            var marked =
+                    volume.copies().containsKey(transfer.to()) ? volume : volume.with(transfer.to(), Copy.INCOMPLETE);
+            changes.add(new Change.PutVolume(marked.with(Optional.of(transfer))));
+        }
+        return new Outcome.Accepted(changes);
+    }
+
+    /** The volumes of a transfer; empty once it has been committed, abandoned or has expired. */
+    public static List<LocalVolume> of(ClusterState state, String transfer) {
+        return state.volumes()
+                .values()
+                .filter(volume -> volume.transfer()
+                        .filter(its -> its.id().equals(transfer))
+                        .isPresent())
+                .toList();
+    }
+
+    /** The tasks that have yet to stop before the transfer may copy. Those on a node that is down cannot report it. */
+    public static List<Task> stopping(ClusterState state, String transfer) {
+        return of(state, transfer).stream()
+                .flatMap(volume -> tasks(state, volume.name(), volume.transfer().orElseThrow()::involves))
+                .filter(task -> task.wanted() || !lost(state, task))
+                .distinct()
+                .toList();
+    }
+
+    public static Outcome renew(ClusterState state, String transfer, Instant now) {
+        return change(
+                state,
+                transfer,
+                volume -> volume.with(volume.transfer()
+                        .map(its ->
+                                new Transfer(its.id(), its.from(), its.to(), now.plus(Limits.VOLUME_TRANSFER_LEASE)))));
+    }
+
+    /** Switches the location of all volumes of the transfer, and lets their tasks start again. */
+    public static Outcome commit(ClusterState state, String transfer) {
+        if (!stopping(state, transfer).isEmpty()) {
+            return refused("tasks that mount the volume have not stopped yet");
+        }
+        return change(state, transfer, VolumeOperations::transferred);
+    }
+
+    private static LocalVolume transferred(LocalVolume volume) {
+        var transfer = volume.transfer().orElseThrow();
+        var after = volume.with(Optional.empty()).with(transfer.to(), Copy.CURRENT);
+        if (transfer.from().isEmpty()) {
+            return after;
+        }
+        for (var claim : volume.claimsOn(transfer.from().get())) {
+            after = after.with(claim, transfer.to());
+        }
+        return after.retiredOn(transfer.from().get());
+    }
+
+    /** Ends the transfer without changing a location. Accepted if it has already ended. */
+    public static Outcome abandon(ClusterState state, String transfer) {
+        return of(state, transfer).isEmpty()
+                ? new Outcome.Accepted(List.of())
+                : change(state, transfer, volume -> volume.with(Optional.empty()));
+    }
+
+    private static Outcome change(ClusterState state, String transfer, UnaryOperator<LocalVolume> change) {
+        var volumes = of(state, transfer);
+        return volumes.isEmpty()
+                ? refused("the transfer expired, and its tasks restarted with the previous copy; run the command again")
+                : new Outcome.Accepted(volumes.stream()
+                        .map(change)
+                        .<Change>map(Change.PutVolume::new)
+                        .toList());
+    }
+
+    /** Releases the volume's location on the node. Its tasks then start with an empty volume, or with another copy. */
+    public static Outcome forget(ClusterState state, String name, NodeId node) {
+        var volume = state.volumes().get(name).filter(known -> known.isOn(node));
+        if (volume.isEmpty()) {
+            return refused("volume " + name + " is not on node " + VolumeReasons.name(state, node));
+        }
+        if (volume.get().transfer().isPresent()) {
+            return busy(state, volume.get());
+        }
+        if (state.nodes().get(node).filter(Node::keepsTasks).isPresent()
+                && tasks(state, name, node::equals).anyMatch(Task::wanted)) {
+            return refused("volume " + name + " is in use on node " + VolumeReasons.name(state, node)
+                    + ", which is up; " + VolumeReasons.move(name) + ", or stop its services first");
+        }
+        return new Outcome.Accepted(List.of(new Change.PutVolume(volume.get().retiredOn(node))));
+    }
+
+    /** Why the node's copy must not be deleted; empty if it may be. */
+    public static Optional<String> inUse(ClusterState state, String name, NodeId node) {
+        var volume = state.volumes().get(name);
+        if (volume.flatMap(LocalVolume::transfer).isPresent()) {
+            return Optional.of(busy(state, volume.get()).reason());
+        }
+        boolean old = volume.filter(known -> known.copies().containsKey(node) && !known.isOn(node))
+                .isPresent();
+        var services =
+                new TreeSet<>(old ? List.<String>of() : VolumeUsers.of(state).names(name));
+        tasks(state, name, node::equals)
+                .filter(task -> !lost(state, task))
+                .forEach(task -> services.add(state.spec(task.spec()).name()));
+        return services.isEmpty()
+                ? Optional.empty()
+                : Optional.of("volume " + name + " is in use by " + String.join(", ", services) + "; remove the "
+                        + (services.size() == 1 ? "service" : "services") + " first");
+    }
+
+    /** Drops the node's copy from the record, and the record with its last copy. */
+    public static Outcome remove(ClusterState state, String name, NodeId node) {
+        var obstacle = inUse(state, name, node);
+        if (obstacle.isPresent()) {
+            return refused(obstacle.get());
+        }
+        return new Outcome.Accepted(state.volumes().get(name).map(volume -> volume.without(node)).stream()
+                .<Change>map(
+                        rest -> rest.copies().isEmpty() ? new Change.RemoveVolume(name) : new Change.PutVolume(rest))
+                .toList());
+    }
+
+    /** The tasks that have not ended and mount the volume on one of the nodes. */
+    public static Stream<Task> tasks(ClusterState state, String name, Predicate<NodeId> nodes) {
+        return state.tasks()
+                .values()
+                .filter(task -> task.alive() && task.node().filter(nodes).isPresent())
+                .filter(task -> VolumeMount.any(state.spec(task.spec())))
+                .filter(task -> VolumeMount.of(state.spec(task.spec()), task.slot()).stream()
+                        .anyMatch(mount -> mount.name().equals(name)));
+    }
+
+    private static boolean lost(ClusterState state, Task task) {
+        return task.node()
+                .flatMap(state.nodes()::get)
+                .filter(node -> node.status().state() != Node.State.DOWN)
+                .isEmpty();
+    }
+
+    private static Outcome.Refused busy(ClusterState state, LocalVolume volume) {
+        return refused(VolumeReasons.transferred(
+                                state, volume.name(), volume.transfer().orElseThrow())
+                        .substring(Task.VOLUME_WAIT.length())
+                + "; wait for that. An interrupted transfer expires after " + Limits.VOLUME_TRANSFER_LEASE.toSeconds()
+                + " s");
+    }
+
+    private static Outcome.Refused refused(String reason) {
+        return new Outcome.Refused(reason);
+    }
+}

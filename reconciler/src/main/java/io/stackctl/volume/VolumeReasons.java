@@ -1,0 +1,88 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Task;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Explains why a volume holds a task back. Each text names the volume, its node, and the commands that help. */
+public final class VolumeReasons {
+    private static final int NODES_NAMED = 5;
+
+    private VolumeReasons() {}
+
+    /** The node's host name, or its ID if it has none or was removed. */
+    public static String name(ClusterState state, NodeId node) {
+        return state.nodes()
+                .get(node)
+                .map(found -> found.description().hostname())
+                .filter(hostname -> !hostname.isEmpty())
+                .orElse(node.value());
+    }
+
+    /** {@code rejection}: why the scheduler does not use the node. */
+    static String unavailable(ClusterState state, String volume, NodeId id, String rejection) {
+        var name = name(state, id);
+        var head = Task.VOLUME_WAIT + "volume " + volume + " is on node " + name;
+        var found = state.nodes().get(id);
+        if (found.isEmpty()) {
+            return head + ", which was removed from the cluster; " + lost(volume);
+        }
+        var node = found.get();
+        if (node.status().state() != Node.State.READY) {
+            return head + ", which is down; bring the node back, or " + lost(volume);
+        }
+        return switch (node.availability()) {
+            case ACTIVE -> head + " (" + rejection + "); " + move(volume);
+            case PAUSE -> head + ", which is paused; " + activate(name) + move(volume);
+            case DRAIN -> head + ", which is drained; " + activate(name) + move(volume);
+        };
+    }
+
+    private static String activate(String node) {
+        return "run `stackctl node update --availability active " + node + "`, or ";
+    }
+
+    public static String move(String volume) {
+        return "move the data with `stackctl volume move " + volume + " NODE`";
+    }
+
+    public static String lost(String volume) {
+        return "give the data up with `stackctl volume forget " + volume + "`";
+    }
+
+    public static String split(ClusterState state, List<LocalVolume> volumes) {
+        return volumes.stream()
+                        .map(volume -> "volume " + volume.name() + " is on " + names(state, volume.nodes()))
+                        .collect(Collectors.joining(", and "))
+                + "; the task needs them on one node: " + move(volumes.getLast().name());
+    }
+
+    public static String names(ClusterState state, Collection<NodeId> nodes) {
+        int more = nodes.size() - NODES_NAMED;
+        return nodes.stream()
+                        .map(node -> name(state, node))
+                        .sorted()
+                        .limit(NODES_NAMED)
+                        .collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    static String transferred(ClusterState state, String volume, LocalVolume.Transfer transfer) {
+        return Task.VOLUME_WAIT + "volume " + volume + " is being "
+                + transfer.from()
+                        .map(from -> "moved from node " + name(state, from))
+                        .orElse("imported")
+                + " to node " + name(state, transfer.to());
+    }
+
+    static String tooMany(String volume) {
+        return Task.VOLUME_WAIT + "volume " + volume + " cannot be created, because the cluster has " + Limits.VOLUMES
+                + " volumes; remove unused ones with `stackctl volume rm`";
+    }
+}

@@ -1,0 +1,143 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Slot;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Task;
+import io.stackctl.schedule.NodeLoads;
+import io.stackctl.schedule.Scheduler;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.ServiceSpec;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Places tasks that mount node-local volumes, one at a time, because each placement narrows the choice for the next.
+ * An instance serves one tick or one plan: it indexes the services of the state that it was created for.
+ */
+public final class VolumeScheduler {
+    /**
+     * The order in which services choose nodes. The first one decides where shared data is created, so writers precede
+     * readers, and a single replica precedes many.
+     */
+    public static final Comparator<ServiceSpec> ORDER = Comparator.<ServiceSpec, Boolean>comparing(
+                    spec -> VolumeMount.of(spec, new Slot.Replica(1)).stream().allMatch(VolumeMount::readOnly))
+            .thenComparing(spec -> spec.mode() instanceof Mode.Replicated(int replicas) ? replicas : 1)
+            .thenComparing(ServiceSpec::name);
+
+    /** The result for one task. */
+    public sealed interface Decision {
+        /** {@code records}: must be committed together with the placement. */
+        record Placed(NodeId node, List<Change> records) implements Decision {}
+
+        record Waiting(String reason) implements Decision {}
+    }
+
+    private final ClusterState indexed;
+    private Optional<VolumeUsers> users = Optional.empty();
+
+    public VolumeScheduler(ClusterState state) {
+        this.indexed = state;
+    }
+
+    public VolumeUsers users() {
+        if (users.isEmpty()) {
+            users = Optional.of(VolumeUsers.of(indexed));
+        }
+        return users.get();
+    }
+
+    public VolumeAffinity.Nodes allowed(ClusterState state, ServiceSpec spec, Slot slot) {
+        return new VolumeAffinity(state, this::users, spec, slot).nodes();
+    }
+
+    /** The node of the slot's next task, if there is no choice. */
+    public Optional<NodeId> onlyNode(ClusterState state, ServiceSpec spec, Slot slot) {
+        if (slot instanceof Slot.OnNode(var node)) {
+            return Optional.of(node);
+        }
+        return allowed(state, spec, slot) instanceof VolumeAffinity.Nodes.Only(var nodes, var _) && nodes.size() == 1
+                ? Optional.of(nodes.first())
+                : Optional.empty();
+    }
+
+    /** Chooses the node of the slot's task, and adds the task to the loads. */
+    public Decision place(ClusterState state, NodeLoads loads, SpecKey key, Slot slot) {
+        var spec = state.spec(key);
+        var allowed = allowed(state, spec, slot);
+        var obstacle = transfer(state, spec, slot, allowed).or(() -> tooMany(state, spec, slot));
+        if (obstacle.isPresent()) {
+            return new Decision.Waiting(obstacle.get());
+        }
+        var node = switch (allowed) {
+            case VolumeAffinity.Nodes.Any _ -> Scheduler.placeOne(loads, key, id -> fills(slot, id));
+            case VolumeAffinity.Nodes.Preferred(var nodes) ->
+                Scheduler.placeOne(loads, key, id -> nodes.contains(id))
+                        .or(() -> Scheduler.placeOne(loads, key, _ -> true));
+            case VolumeAffinity.Nodes.Only(var nodes, var _) ->
+                Scheduler.placeOne(loads, key, id -> nodes.contains(id));
+            case VolumeAffinity.Nodes.Split _ -> Optional.<NodeId>empty();
+        };
+        return node.<Decision>map(id -> new Decision.Placed(id, records(state, spec, slot, id)))
+                .orElseGet(() -> new Decision.Waiting(whyNot(state, loads, key, slot, allowed)));
+    }
+
+    private static boolean fills(Slot slot, NodeId node) {
+        return !(slot instanceof Slot.OnNode(var own)) || own.equals(node);
+    }
+
+    /** The changes that record the slot's volumes on the node; empty if they are recorded already. */
+    public List<Change> records(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
+        return VolumeRecords.placed(state, this::users, spec, slot, node).stream()
+                .<Change>map(Change.PutVolume::new)
+                .toList();
+    }
+
+    private static String whyNot(
+            ClusterState state, NodeLoads loads, SpecKey key, Slot slot, VolumeAffinity.Nodes allowed) {
+        return switch (allowed) {
+            case VolumeAffinity.Nodes.Any _, VolumeAffinity.Nodes.Preferred _ ->
+                Scheduler.whyNot(
+                        loads, key, slot instanceof Slot.OnNode(var node) ? Optional.of(node) : Optional.empty());
+            case VolumeAffinity.Nodes.Only(var nodes, var volume) ->
+                VolumeReasons.unavailable(
+                        state, volume, nodes.first(), Scheduler.whyNot(loads, key, Optional.of(nodes.first())));
+            case VolumeAffinity.Nodes.Split(var volumes) -> Task.VOLUME_WAIT + VolumeReasons.split(state, volumes);
+        };
+    }
+
+    /** A transfer stops only the tasks that could be placed on its source or target. */
+    private static Optional<String> transfer(
+            ClusterState state, ServiceSpec spec, Slot slot, VolumeAffinity.Nodes allowed) {
+        for (var mount : VolumeMount.of(spec, slot)) {
+            var transfer = state.volumes().get(mount.name()).flatMap(LocalVolume::transfer);
+            if (transfer.isPresent() && mayUse(transfer.get(), slot, allowed)) {
+                return Optional.of(VolumeReasons.transferred(state, mount.name(), transfer.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean mayUse(LocalVolume.Transfer transfer, Slot slot, VolumeAffinity.Nodes allowed) {
+        if (slot instanceof Slot.OnNode(var node)) {
+            return transfer.involves(node);
+        }
+        return !(allowed instanceof VolumeAffinity.Nodes.Only(var nodes, var _))
+                || nodes.stream().anyMatch(transfer::involves);
+    }
+
+    private static Optional<String> tooMany(ClusterState state, ServiceSpec spec, Slot slot) {
+        if (state.volumes().size() < Limits.VOLUMES) {
+            return Optional.empty();
+        }
+        return VolumeRecords.pinning(state, spec, slot).stream()
+                .filter(mount -> !state.volumes().contains(mount.name()))
+                .findFirst()
+                .map(mount -> VolumeReasons.tooMany(mount.name()));
+    }
+}

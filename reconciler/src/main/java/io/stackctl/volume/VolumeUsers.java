@@ -1,0 +1,88 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Slot;
+import io.stackctl.release.Claims;
+import io.stackctl.release.Release;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The services that mount each node-local volume, including those of revisions that wait for a pre-deploy command. */
+public final class VolumeUsers {
+    /** A service, and how it mounts the volume. */
+    public record User(ServiceSpec spec, VolumeMount mount) {
+        /** Whether it is a pre-deploy command or a {@code run}. */
+        public boolean derived() {
+            return RunOnce.source(spec).isPresent();
+        }
+    }
+
+    private final TreeMap<String, List<User>> users = new TreeMap<>();
+
+    private VolumeUsers() {}
+
+    public static VolumeUsers of(ClusterState state) {
+        var index = new VolumeUsers();
+        for (Service service : state.services()) {
+            if (!service.removing() && !Claims.isFinishedJob(service)) {
+                index.add(state.spec(service));
+            }
+        }
+        for (var stack : state.stacks()) {
+            Release.of(state, stack)
+                    .filter(release -> release.revision().waits())
+                    .ifPresent(release -> release.revision().services().values().stream()
+                            .filter(key -> release.changes(key.service()))
+                            .forEach(key -> index.add(state.spec(key))));
+        }
+        return index;
+    }
+
+    private void add(ServiceSpec spec) {
+        if (VolumeMount.any(spec)) {
+            VolumeMount.of(spec)
+                    .forEach(mount -> users.computeIfAbsent(mount.name(), _ -> new ArrayList<>())
+                            .add(new User(spec, mount)));
+        }
+    }
+
+    public List<User> of(String volume) {
+        return List.copyOf(users.getOrDefault(volume, List.of()));
+    }
+
+    /** The names of the volume's services, sorted. */
+    public List<String> names(String volume) {
+        return of(volume).stream()
+                .map(user -> user.spec().name())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The users that are placed with the volume on their own account. */
+    Stream<User> pinned(String volume) {
+        return of(volume).stream().filter(user -> user.mount().pins() && !user.derived());
+    }
+
+    /** The given volumes, and all that are connected to them through services that mount several. */
+    SortedSet<String> connected(Collection<String> volumes) {
+        var found = new TreeSet<>(volumes);
+        var open = new ArrayDeque<>(found);
+        while (!open.isEmpty()) {
+            pinned(open.remove())
+                    .flatMap(user -> VolumeMount.of(user.spec(), new Slot.Replica(1)).stream())
+                    .filter(mount -> mount.pins() && found.add(mount.name()))
+                    .forEach(mount -> open.add(mount.name()));
+        }
+        return found;
+    }
+}
