@@ -105,7 +105,7 @@ class ClusterFaultsTest {
         var worker = cluster.member(5);
         var before = cluster.containers();
         worker.host().engine().kill();
-        Await.until("ps says why", LIMIT, () -> onHost5(leader, "container engine"));
+        Await.until("ps says why", LIMIT, () -> onHost5(leader, "Docker Engine"));
         var end = System.nanoTime() + LONGER_THAN_ENGINE_GRACE.toNanos();
         Await.until("the time is over", LIMIT, () -> {
             assertThat(cluster.runningByHost(leader, "demo").keySet()).contains("host5");

@@ -102,7 +102,7 @@ class ClusterReleaseTest {
 
         var badMigration = deploy(3, "create tabel release_3 (id int)");
         exitsWith(3, badMigration);
-        assertThat(badMigration.all()).contains("syntax error", "was not touched");
+        assertThat(badMigration.all()).contains("syntax error", "was left unchanged");
         assertThat(releases()).containsExactly("2", "2");
 
         exitsWith(3, deploy(4, "select 'the table is missing'"));

@@ -257,7 +257,7 @@ class ClusterTrafficTest {
                 LIMIT,
                 () -> manager.run("node", "inspect", "--pretty", worker.name())
                         .out()
-                        .contains("by " + way));
+                        .contains("Published Ports:\tvia " + way));
     }
 
     @Test

@@ -22,7 +22,7 @@ class ClusterUpkeepTest {
     private static final String PASSPHRASE = "correct horse battery staple\n";
     private static final Map<String, String> NEWER_BUILD =
             Map.of("STACKD_JAVA_OPTIONS", "-Dstackctl.log-format=" + (LogFormat.HIGHEST + 1));
-    private static final String RAISED = "every manager reads a newer format of the log";
+    private static final String RAISED = "all managers support a newer log format";
 
     @RegisterExtension
     private static final SharedLab LAB = new SharedLab();

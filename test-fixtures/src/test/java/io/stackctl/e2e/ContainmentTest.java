@@ -222,7 +222,7 @@ class ContainmentTest {
         succeeds(leader.ask(new byte[] {1}, "config", "create", "unappliable", "-"));
 
         Await.until("the follower stops", LIMIT, () -> !follower.daemonRuns());
-        assertThat(Files.readString(follower.daemonLog())).contains("of the log cannot be applied");
+        assertThat(Files.readString(follower.daemonLog())).contains("cannot apply Raft log entry ");
         plant(Map.of());
         // That error is printed in full, because the daemon cannot continue without an operator.
         Files.writeString(follower.daemonLog(), "");

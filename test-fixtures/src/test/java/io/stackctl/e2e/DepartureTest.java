@@ -107,18 +107,18 @@ class DepartureTest {
             assertThat(held.code()).as(held.all()).isEqualTo(1);
             assertThat(held.err())
                     .contains(
-                            "no container engine answers at idle: connection refused",
-                            "run \"stackctl swarm leave\" again");
+                            "cannot reach the Docker Engine at idle: connection refused",
+                            "Run \"stackctl swarm leave\" again");
             worker.stop();
             worker.start();
             Await.until(
                     "it says what holds it up",
                     LIMIT,
-                    () -> worker.good("info").contains("no container engine answers at idle"));
+                    () -> worker.good("info").contains("cannot reach the Docker Engine at idle"));
             var token = manager.good("swarm", "join-token", "-q", "worker");
             assertThat(worker.ask("swarm", "join", "--token", token, manager.address())
                             .err())
-                    .contains("no container engine answers at idle");
+                    .contains("cannot reach the Docker Engine at idle");
 
             worker.engine().silent(false);
             awaitNothing(worker);
@@ -135,7 +135,7 @@ class DepartureTest {
             var id = worker.id();
             worker.engine().silent(true);
             assertThat(worker.ask("swarm", "leave", "--force").err())
-                    .contains("WARNING: no container engine answers at idle", "The daemon goes on trying");
+                    .contains("WARNING: cannot reach the Docker Engine at idle", "The daemon will keep retrying");
             assertThat(worker.ask("swarm", "leave", "--force").err())
                     .contains("docker rm -f $(docker ps -aq --filter label=io.stackctl.node=" + id + ")");
             assertThat(worker.good("info")).contains("Swarm: inactive").doesNotContain("Error");

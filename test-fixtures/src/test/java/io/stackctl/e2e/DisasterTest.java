@@ -78,7 +78,7 @@ class DisasterTest {
             deploy(cluster, survivor);
             var refused = survivor.run("cluster", "recover");
             assertThat(refused.code()).isEqualTo(1);
-            assertThat(refused.err()).contains("a majority of the managers answers");
+            assertThat(refused.err()).contains("the swarm has a quorum");
             var onWorker = worker.run("cluster", "recover");
             assertThat(onWorker.code()).isEqualTo(1);
             assertThat(onWorker.err()).contains("This node is not a swarm manager.");
@@ -93,7 +93,7 @@ class DisasterTest {
             var recovered = survivor.run("cluster", "recover");
             assertThat(recovered.code()).as(recovered.all()).isZero();
             assertThat(recovered.out()).contains("is now its only manager.");
-            assertThat(recovered.err()).contains("No longer in the cluster: host1.");
+            assertThat(recovered.err()).contains("Removed from the cluster: host1.");
 
             Await.until("the worker is back", LabCluster.LIMIT, () -> {
                 var nodes = cluster.nodes(survivor);
@@ -175,7 +175,7 @@ class DisasterTest {
 
             var wrong = restore(manager, manager, "today.backup", "another passphrase\n");
             assertThat(wrong.code()).isEqualTo(1);
-            assertThat(wrong.err()).contains("the passphrase does not open this backup");
+            assertThat(wrong.err()).contains("cannot decrypt the backup of cluster ", "the passphrase is wrong");
             var restored = restore(manager, manager, "today.backup", PASSPHRASE);
             assertThat(restored.code()).as(restored.all()).isZero();
 

@@ -29,7 +29,7 @@ class EncryptedClusterTest {
                     """.formatted(TestImages.ECHO));
 
             assertThat(run.code()).as(run.all()).isZero();
-            assertThat(run.all()).contains("network demo_default is encrypted and no node has WireGuard");
+            assertThat(run.all()).contains("network demo_default is encrypted, but no node has WireGuard");
             cluster.awaitRunning(first, "demo", 4);
             assertThat(new int[] {
                         first.tasksRunning().size(),

@@ -80,14 +80,16 @@ class EngineLossTest {
                 () -> machine.ask("node", "ls", "--format", "{{.EngineVersion}}")
                         .output()
                         .isBlank());
-        assertThat(machine.ask("info").all()).contains("no container engine answers");
+        assertThat(machine.ask("info").all()).contains("cannot reach the Docker Engine");
 
         var waiting = machine.ask("deploy", "--detach", "-c", file, "demo");
         assertThat(waiting.code()).as(waiting.all()).isZero();
         Await.until(
                 "the task waits for the engine",
                 LIMIT,
-                () -> machine.ask("ps", "--no-trunc", "demo").output().contains("container engine does not answer"));
+                () -> machine.ask("ps", "--no-trunc", "demo")
+                        .output()
+                        .contains("Docker Engine not responding on 1 node"));
 
         engine.boot();
         var converged = machine.ask("deploy", "-c", file, "demo");

@@ -173,10 +173,10 @@ class ExecTest {
                 .contains("/no/such/file");
         assertThat(machine.ask("cp", "/etc/hostname", "demo_web:/no/such/folder/")
                         .errors())
-                .contains("there is no folder demo_web:/no/such/folder/");
+                .contains("no such directory: demo_web:/no/such/folder/");
         assertThat(machine.ask("cp", "/etc", "demo_web:/bin/busybox").errors())
-                .contains("demo_web:/bin/busybox is a file, and /etc is a folder");
-        assertThat(machine.ask("cp", "/etc", "/tmp").errors()).contains("has to be in a container");
+                .contains("demo_web:/bin/busybox is a file, but /etc is a directory");
+        assertThat(machine.ask("cp", "/etc", "/tmp").errors()).contains("must be a container path");
     }
 
     @Test

@@ -73,7 +73,7 @@ class ManagersTest {
             awaitManagers(first, 1, 1);
             for (var moving : List.of(second, first)) {
                 var moved = moving.move();
-                assertThat(moved.output()).as(moved.all()).contains("reached at " + moving.address());
+                assertThat(moved.output()).as(moved.all()).contains("reachable at " + moving.address());
                 awaitManagers(second, 1, 1);
                 create(first, "after-" + moving.address().replace(':', '-'));
                 Await.until(

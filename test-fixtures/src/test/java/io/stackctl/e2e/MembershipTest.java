@@ -87,7 +87,7 @@ class MembershipTest {
                     "it is told",
                     LIMIT,
                     () -> err.toString(StandardCharsets.UTF_8)
-                            .contains("only 1 of 3 managers answer. No answer from "));
+                            .contains("only 1 of 3 managers are responding. No response from "));
             second.start();
             var answer = asked.get();
             assertThat(answer.code()).as(answer.all()).isZero();
@@ -272,7 +272,7 @@ class MembershipTest {
             manager.good("swarm", "client", "create", "ci", "-o", file);
             var byFile = tool("--host", host, "--certificate", file, "swarm", "ca", "--rotate");
             assertThat(byFile.out().strip()).isEqualTo(manager.good("swarm", "ca"));
-            assertThat(byFile.err()).contains("with it the client certificate of this command has ended");
+            assertThat(byFile.err()).contains("the client certificate that this command used is no longer valid");
         }
     }
 

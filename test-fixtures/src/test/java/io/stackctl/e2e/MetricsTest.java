@@ -100,7 +100,7 @@ class MetricsTest {
         try (var node = new LocalDaemon(root, "m")) {
             awaitHealth(node, "/healthz", "ok\n");
             assertThat(ask(node, "/readyz").statusCode()).isEqualTo(503);
-            assertThat(ask(node, "/readyz").body()).isEqualTo("the node is in no swarm\n");
+            assertThat(ask(node, "/readyz").body()).isEqualTo("the node is not part of a swarm\n");
 
             node.init();
             awaitHealth(node, "/readyz", "ok\n");

@@ -44,7 +44,7 @@ class NodeWaysTest {
         Await.until(
                 "packets pass between all machines",
                 LabCluster.LIMIT,
-                () -> doctor().contains("they pass on each of 20 ways, also large ones"));
+                () -> doctor().contains("packets, including large ones, pass on all 20 network paths"));
 
         cluster.lab().fabric().closeUdp(cluster.member(4).host(), ClusterSettings.DATA_PATH_PORT);
 
@@ -55,8 +55,8 @@ class NodeWaysTest {
         // One look may miss a machine that is slow to answer.
         Await.until("all ways to it are named", LabCluster.LIMIT, () -> {
             var found = doctor();
-            return found.contains("what host1, host2, host3, host5 send to UDP port 4789 of host4 does not arrive")
-                    && found.contains("open it on host4 for " + others);
+            return found.contains("packets from host1, host2, host3, host5 to UDP port 4789 of host4 do not arrive")
+                    && found.contains("open the port on host4 to " + others);
         });
     }
 
@@ -65,7 +65,7 @@ class NodeWaysTest {
         cluster.lab().fabric().narrow(cluster.member(5).host(), 1400);
 
         assertThat(doctor())
-                .contains("between host5 and host1, host2, host3, host4 those of more than 1350 bytes are lost")
+                .contains("packets larger than 1350 bytes are lost between host5 and host1, host2, host3, host4")
                 .contains("com.docker.network.driver.mtu: \"1350\"");
     }
 
@@ -86,8 +86,8 @@ class NodeWaysTest {
         try {
             Await.until("all ways of it are named", LabCluster.LIMIT, () -> {
                 var found = doctor();
-                return found.contains("datagrams pass between host5 and host1, host2, host3, host4, and TCP does not")
-                        && found.contains("try on host5: ethtool -K DEVICE tx-checksum-ip-generic off");
+                return found.contains("UDP works between host5 and host1, host2, host3, host4, but TCP does not")
+                        && found.contains("try this on host5: ethtool -K DEVICE tx-checksum-ip-generic off");
             });
         } finally {
             host.run(nft + " delete table ip card");
@@ -104,13 +104,13 @@ class NodeWaysTest {
         Await.until(
                 "the daemon puts it back",
                 LabCluster.LIMIT,
-                () -> said(member.log()).contains("something has changed the interfaces"));
+                () -> said(member.log()).contains("another program changed the overlay network interfaces"));
         thief.kill();
 
         Await.until(
                 "packets pass again",
                 LabCluster.LIMIT,
-                () -> doctor().contains("they pass on each of 20 ways, also large ones"));
+                () -> doctor().contains("packets, including large ones, pass on all 20 network paths"));
     }
 
     /** The kernel lets nobody change a table that another process owns. */
@@ -130,7 +130,7 @@ class NodeWaysTest {
             Await.until(
                     "its table is taken",
                     LabCluster.LIMIT,
-                    () -> said(stalled.log()).contains("the firewall's table cannot be restored"));
+                    () -> said(stalled.log()).contains("cannot restore the nftables table"));
 
             var deploy = cluster.deploy(manager, "demo", """
                     services:
@@ -144,15 +144,15 @@ class NodeWaysTest {
             assertThat(deploy.code()).as(deploy.all()).isZero();
             assertThat(cluster.runningByHost(manager, "demo")).doesNotContainKey("host5");
             assertThat(List.of(deploy, manager.run("ps", "demo"), manager.run("node", "ls")))
-                    .allSatisfy(run -> assertThat(run.all()).contains("node host5 is behind"));
-            assertThat(doctor()).containsPattern("node host5 +behind");
+                    .allSatisfy(run -> assertThat(run.all()).contains("node host5 is out of sync"));
+            assertThat(doctor()).containsPattern("node host5 +out of sync");
         } finally {
             stalled.host().run(": > " + release + "; rm " + release);
         }
         Await.until(
                 "it has caught up",
                 LabCluster.LIMIT,
-                () -> !manager.run("node", "ls").all().contains("behind"));
+                () -> !manager.run("node", "ls").all().contains("out of sync"));
     }
 
     private static String said(Path log) {

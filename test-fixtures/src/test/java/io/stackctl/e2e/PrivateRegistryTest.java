@@ -55,7 +55,7 @@ class PrivateRegistryTest {
         var refused = deploy(first, Map.of());
         assertThat(refused.code()).as(refused.all()).isEqualTo(4);
         assertThat(refused.errors())
-                .contains("the registry does not tell the digest of image " + first)
+                .contains("cannot resolve the digest of image " + first)
                 .contains("cannot pull image " + first)
                 .contains("run docker login " + registry.host() + ", then deploy with --with-registry-auth");
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What users read when the registry does not say whether there is a newer image: never that nothing has changed. */
 @Tag("e2e")
 class RegistryWordsTest {
-    private static final String UNKNOWN = "whether there is a newer one is not known";
+    private static final String UNKNOWN = "cannot check for a newer image";
 
     @RegisterExtension
     static final SharedMachine SHARED = new SharedMachine();
@@ -46,8 +46,8 @@ class RegistryWordsTest {
         var first = machine.run("deploy", "-c", file, "words");
         assertThat(first.code()).as(first.all()).isZero();
         assertThat(first.errors())
-                .contains("WARNING: the registry does not tell the digest of image " + image
-                        + " of service words_app: manifest unknown")
+                .contains("WARNING: cannot resolve the digest of image " + image
+                        + " for service words_app: manifest unknown")
                 .contains(UNKNOWN);
     }
 
@@ -70,7 +70,7 @@ class RegistryWordsTest {
         registry.refuses(200, "{\"not\": \"a manifest\"}");
         unchecked(UNKNOWN);
         registry.fallsSilent();
-        unchecked("did not answer within 5 s", UNKNOWN);
+        unchecked("no response within 5 s", UNKNOWN);
     }
 
     @Test
@@ -90,12 +90,10 @@ class RegistryWordsTest {
         assertThat(ended.errors())
                 .contains("service words_app")
                 .contains(words)
-                .contains("nothing to change as far as is known: the image of words_app could not be checked");
+                .contains("no known changes: could not check the image of words_app");
         assertThat(ended.errors().lines()).allSatisfy(line -> assertThat(line).hasSizeLessThan(700));
         var diff = machine.ask("diff", "-c", file, "words");
-        assertThat(diff.output())
-                .contains("nothing to change as far as is known")
-                .contains(words);
+        assertThat(diff.output()).contains("no known changes").contains(words);
     }
 
     @Test
@@ -130,8 +128,8 @@ class RegistryWordsTest {
         var second = machine.ask("deploy", "-c", moved, "moved");
         assertThat(second.code()).as(second.all()).isZero();
         assertThat(second.errors())
-                .contains("service moved_app: it runs an older image than the one that is named local/moved:dev")
-                .contains("stackctl service update --force moved_app replaces it");
+                .contains("service moved_app: a task runs an older image than the one now tagged local/moved:dev")
+                .contains("to replace it, run stackctl service update --force moved_app");
 
         var replaced = machine.ask("service", "update", "--force", "moved_app");
         assertThat(replaced.code()).as(replaced.all()).isZero();
@@ -142,7 +140,7 @@ class RegistryWordsTest {
     @Test
     void servicesByThemselvesWarnLikewise() {
         registry.refuses(403, error("DENIED", "denied"));
-        var warning = "WARNING: the registry does not tell the digest of image " + image + " of service ";
+        var warning = "WARNING: cannot resolve the digest of image " + image + " for service ";
         var created = machine.ask("service", "create", "--name", "alone", "--detach", image);
         assertThat(created.code()).as(created.all()).isZero();
         assertThat(created.errors()).contains(warning + "alone: ");

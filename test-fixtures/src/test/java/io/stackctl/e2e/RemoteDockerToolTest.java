@@ -95,7 +95,7 @@ class RemoteDockerToolTest {
         assertThat(good(List.of("--context", "shop"), "node", "ls", "--format", "{{.ManagerStatus}}"))
                 .isEqualTo("Leader");
         assertThat(run(host("localhost"), "swarm", "leave", "--force").text())
-                .contains("this acts on the machine of the daemon");
+                .contains("a remote client cannot make a node leave the swarm");
 
         daemon.good("swarm", "client", "rm", "laptop");
         var refused = run(host("localhost"), "service", "ls");
@@ -121,7 +121,7 @@ class RemoteDockerToolTest {
         assertThat(withoutOne.code()).as(withoutOne.text()).isNotZero();
         assertThat(withoutOne.text()).contains("certificate");
         var again = daemon.ask("swarm", "client", "create", "other", "--docker-certs", certificates());
-        assertThat(again.err()).endsWith("ca.pem is there already: name another folder\n");
+        assertThat(again.err()).endsWith("ca.pem already exists: choose another directory\n");
         assertThat(daemon.good("swarm", "client", "ls", "--format", "{{.Name}}"))
                 .isEqualTo("laptop");
     }

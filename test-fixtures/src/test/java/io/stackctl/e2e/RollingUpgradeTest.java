@@ -22,7 +22,7 @@ class RollingUpgradeTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Map<String, String> NEW =
             Map.of("STACKD_JAVA_OPTIONS", "-Dstackctl.log-format=" + (LogFormat.HIGHEST + 1));
-    private static final String RAISED = "every manager reads a newer format of the log";
+    private static final String RAISED = "all managers support a newer log format";
 
     @TempDir
     private Path root;

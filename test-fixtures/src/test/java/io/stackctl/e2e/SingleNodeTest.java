@@ -270,7 +270,7 @@ class SingleNodeTest {
                 machine.run("swarm", "init", "--data-dir", machine.data().toString(), "--docker-host", engine.host());
 
         assertThat(init.code()).as(init.all()).isEqualTo(1);
-        assertThat(init.errors()).contains("the daemon ended with exit code 1", "belongs to", "not to someone");
+        assertThat(init.errors()).contains("the daemon exited with code 1", "belongs to", "not to someone");
         Files.writeString(properties, right);
         machine.restartDaemon();
         machine.awaitDaemon();

@@ -168,7 +168,7 @@ class SwarmImportTest {
 
         var again = importing("--deploy");
         assertThat(again.code()).as(again.all()).isZero();
-        assertThat(again.errors()).contains("shop: has moved already");
+        assertThat(again.errors()).contains("shop: already migrated");
 
         var back = importing("--back", "shop");
         assertThat(back.code()).as(back.all()).isZero();
@@ -211,7 +211,7 @@ class SwarmImportTest {
         var failed = importing("--deploy");
 
         assertThat(failed.code()).as(failed.all()).isEqualTo(4);
-        assertThat(failed.errors()).contains("once: going back to the old one");
+        assertThat(failed.errors()).contains("once: rolling back to the old stack");
         assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
         assertThat(there("once_job")).endsWith("/1");
     }

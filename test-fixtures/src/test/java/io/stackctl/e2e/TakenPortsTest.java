@@ -51,13 +51,13 @@ class TakenPortsTest {
             assertThat(idle.code()).as(idle.all()).isZero();
             assertThat(idle.err()).contains("WARNING: service demo_web: on node ", holder);
             assertThat(manager.ask("doctor").out())
-                    .contains("the published " + holder, "subnets of 10.0.0.0/8 are in use", "addresses between nodes");
+                    .contains(", published " + holder, "subnets of 10.0.0.0/8 are in use", "addresses between nodes");
         }
     }
 
     private static void assertRefused(ToolRun run, String holder) {
         assertThat(run.code()).as(run.all()).isEqualTo(1);
-        assertThat(run.err()).contains(holder, "nothing has changed");
+        assertThat(run.err()).contains(holder, "nothing was changed");
     }
 
     private ToolRun deploy(LocalDaemon manager, String published, int replicas) throws IOException {

@@ -36,7 +36,7 @@ class TrustTest {
             var key = key(made);
             assertThat(made.output())
                     .contains("To unlock a swarm manager after it restarts, run the `stackctl swarm unlock`\n")
-                    .contains("Until then a restarted manager starts nothing");
+                    .contains("A restarted manager starts no tasks until it is unlocked");
             assertThat(machine.ask("swarm", "unlock").errors()).contains("Error: swarm is not locked");
             good(machine.ask("kept".getBytes(StandardCharsets.UTF_8), "config", "create", "kept", "-"));
             assertThat(Files.readString(machine.data().resolve("raft/key"))).contains("locked yes");
@@ -169,11 +169,11 @@ class TrustTest {
                 assertThat(good(remote(manager, file, "info")).output())
                         .contains(" Host: tcp://" + manager.address() + "\n", " Is Manager: true\n");
                 assertThat(remote(manager, file, "swarm", "leave", "--force").errors())
-                        .contains("this acts on the machine of the daemon");
+                        .contains("this command acts on the daemon's host");
             }
             assertThat(remote(second, file, "doctor").output())
-                    .contains("each of 2 managers reaches the others", "no manager lags behind the leader")
-                    .contains("they differ by less than 5 s");
+                    .contains("all 2 managers can reach each other", "no manager lags behind the leader")
+                    .contains("clocks differ by less than 5 s");
             assertThat(remote(worker, file, "ls").errors()).startsWith("This node is not a swarm manager.");
             good(first.ask("swarm", "client", "rm", "ci"));
             Await.until(
