@@ -1,4 +1,4 @@
-// How quick the dashboard is with many tasks: each line on stdout is for the program that measures.
+// Measures the dashboard with many tasks. DashboardMeasurements reads each line on stdout.
 import { chromium } from 'playwright-core';
 
 const [address, tasks] = process.argv.slice(2);
@@ -11,7 +11,7 @@ for (let round = 0; round <= rounds; round++) {
   const shown = await page.waitForFunction(count => {
     return document.querySelectorAll('.task.running').length >= count && performance.now();
   }, Number(tasks));
-  // The first time the browser itself has to get going.
+  // The first round warms up the browser.
   if (round > 0) console.log(`picture ${await shown.jsonValue()}`);
 }
 
@@ -22,7 +22,7 @@ for (let round = 0; round <= rounds; round++) {
   await page.waitForFunction(text => {
     return [...document.querySelectorAll('#services li')].find(item => item.textContent.startsWith('app0')).textContent !== text;
   }, before);
-  // The first change has the command get going as well.
+  // The first change warms up the command.
   console.log(`${round > 0 ? 'seen' : 'warm'} ${Date.now()}`);
 }
 await browser.close();

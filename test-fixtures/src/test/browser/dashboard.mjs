@@ -1,4 +1,4 @@
-// Clicks through the dashboard. A line on stdout asks the test that started this for something to happen in the cluster.
+// Clicks through the dashboard. Each line on stdout asks the calling test to change something in the cluster.
 import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
 
@@ -28,7 +28,7 @@ await log.getByText('<img src=x onerror=alert(1)> is text').waitFor();
 assert.equal(await log.locator('img').count(), 0);
 await page.keyboard.press('Escape');
 
-// A release fails, is seen, and is taken back.
+// A failed release is displayed and then rolled back.
 console.log('release what fails');
 await service.getByText('paused').waitFor();
 await picture('failed');

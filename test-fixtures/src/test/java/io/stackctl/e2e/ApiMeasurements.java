@@ -16,14 +16,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Measures what docker's command line sees of a cluster of ours, and of the engine's own swarm mode: both on one engine, in turns. {@code
- * docs/benchmarks/run-api} starts it; {@code docs/benchmarks.md} tells what came out.
+ * Measures the Docker CLI against a stackctl cluster and against swarm mode, alternately on the same engine. Run it
+ * with {@code docs/benchmarks/run-api}; the results are in {@code docs/benchmarks.md}.
  */
 final class ApiMeasurements {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final List<String> PARTS = List.of("list", "events");
     private static final String PEER = "peer";
-    /** A daemon is quick when its code has run some hundred times; a machine's has. */
+    /** A daemon is fast only after its code has run a few hundred times, as it has in production. */
     private static final int WARMING_UP = 200;
 
     private static final int LISTS = 40;
@@ -34,14 +34,14 @@ final class ApiMeasurements {
 
     private final Figures figures = new Figures();
     private final Path root;
-    /** The sockets that speak the Engine API for a swarm, by whose it is. */
+    /** The Engine API socket of each implementation, by name. */
     private final Map<String, Path> sockets = new TreeMap<>();
 
     private ApiMeasurements(Path root) {
         this.root = root;
     }
 
-    /** Arguments: the file for the results, then which parts; all without. */
+    /** Arguments: the results file, then the parts to run (default: all). */
     public static void main(String[] arguments) throws Exception {
         var parts = arguments.length > 1 ? List.of(arguments).subList(1, arguments.length) : PARTS;
         var measurements = new ApiMeasurements(Files.createTempDirectory("api"));
@@ -77,7 +77,7 @@ final class ApiMeasurements {
         return new DockerTool(socket, root);
     }
 
-    /** Of tasks that no node may run: a thousand containers would measure the engine. */
+    /** Uses tasks that no node can run, because a thousand containers would measure the engine. */
     private void list(Installation machine, int services) throws IOException {
         var file = new StringBuilder("""
                 version: "3.8"
@@ -118,7 +118,7 @@ final class ApiMeasurements {
     }
 
     private static void remove(DockerTool docker, String stack) {
-        // The peer refuses to remove a network whose tasks are not gone yet.
+        // Swarm mode refuses to remove a network that still has tasks.
         Await.until("the stack is removed", LIMIT, () -> {
             var _ = docker.run("stack", "rm", stack);
             return docker.good("network", "ls", "-q", "--filter", "name=" + stack + "_")
@@ -127,7 +127,7 @@ final class ApiMeasurements {
         });
     }
 
-    /** The same deploy alone, and while clients follow the events of whom it is asked of. */
+    /** Measures the same deploy with and without clients that follow the event stream. */
     private void events(TestEngine engine) throws Exception {
         Files.writeString(root.resolve("ten.yml"), """
                 version: "3.8"
@@ -148,7 +148,7 @@ final class ApiMeasurements {
         }
     }
 
-    /** From the start of the command to the start of the last container. */
+    /** The time from the start of the command to the start of the last container. */
     private Duration deploy(TestEngine engine, Path socket, int count) throws Exception {
         var followers = new ArrayList<EventFollower>();
         try (var starts = new Starts(engine.host(), REPLICAS)) {
@@ -160,14 +160,14 @@ final class ApiMeasurements {
                     .good("stack", "deploy", "--detach=true", "--resolve-image", "never", "-c", "ten.yml", "ten");
             var took = starts.await(begin);
             for (var follower : followers) {
-                Await.until("all were told", LIMIT, () -> follower.heard("ten_web"));
+                Await.until("every client received the event", LIMIT, () -> follower.heard("ten_web"));
             }
             return took;
         } finally {
             followers.forEach(EventFollower::close);
             remove(docker(socket), "ten");
             Await.until(
-                    "its containers are gone",
+                    "the stack's containers are gone",
                     LIMIT,
                     () -> engine.client()
                             .listContainersCmd()

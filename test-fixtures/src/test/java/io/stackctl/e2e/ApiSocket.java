@@ -13,12 +13,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
-/** Asks a socket of the Docker Engine API as a script does, one request a connection. */
+/** A minimal Docker Engine API client that sends one request per connection. */
 record ApiSocket(Path socket) {
     static final JsonMapper JSON = new JsonMapper();
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.1 (\\d{3}) .*");
 
-    /** {@code body}: missing when it is no JSON. */
+    /** A response. {@code body} is a missing node if it is not JSON. */
     record Answer(int status, JsonNode body) {}
 
     Answer get(String target) throws IOException {
@@ -31,18 +31,18 @@ record ApiSocket(Path socket) {
         return ask("POST " + target, "Content-Type: application/json\r\nContent-Length: " + length + "\r\n\r\n" + text);
     }
 
-    /** {@code rest}: of the head, and the body behind it. */
+    /** {@code rest} holds the remaining headers and the body. */
     private Answer ask(String what, String rest) throws IOException {
         try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
-            // Of HTTP 1.0 nobody expects an answer in pieces.
+            // HTTP/1.0 avoids a chunked response.
             var request =
                     what + " HTTP/1.0\r\nHost: docker\r\nConnection: close\r\n" + (rest.isEmpty() ? "\r\n" : rest);
             channel.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.UTF_8)));
             var answer = new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8);
             var status = STATUS.matcher(answer.lines().findFirst().orElse(""));
             if (!status.matches()) {
-                throw new IOException("no answer to " + what + ": " + answer);
+                throw new IOException("no response to " + what + ": " + answer);
             }
             int end = answer.indexOf("\r\n\r\n");
             var head = answer.substring(0, end);

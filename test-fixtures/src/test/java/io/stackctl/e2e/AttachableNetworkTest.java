@@ -11,13 +11,17 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What {@code docker run} starts on a network of the cluster, on a machine that has no task of it. */
+/**
+ * Tests containers started with {@code docker run} on an overlay network, on a node that has no task on that network.
+ */
 @Tag("cluster")
 class AttachableNetworkTest {
     private static final String NETWORK = "tools";
     private static final String GATEWAY = "{{(index .IPAM.Config 0).Gateway}}";
 
-    /** The first version whose engine asks name servers from the machine, unless the container has one of its own. */
+    /**
+     * The first engine version that queries DNS servers from the host, unless the container specifies its own server.
+     */
     private static final int ASKS_ITSELF = 28;
 
     private static String docker(Member member, String... arguments) {
@@ -30,7 +34,7 @@ class AttachableNetworkTest {
         return String.join("\n", Commands.output(command.toArray(String[]::new)));
     }
 
-    /** What to say to the engine itself, so that the container finds services by their names. */
+    /** The options that a container started directly on the engine needs to resolve service names. */
     private static List<String> nameServer(Member member) {
         var version = docker(member, "version", "--format", "{{.Server.Version}}");
         return Integer.parseInt(version.split("\\.", 2)[0]) < ASKS_ITSELF
@@ -45,7 +49,7 @@ class AttachableNetworkTest {
         return docker(socket, line);
     }
 
-    /** What a program in a container hears from a web server of that name. */
+    /** Sends an HTTP request from a container to the named server and returns the response. */
     private static String ask(Member member, String container, String name) {
         var line = "printf 'GET / HTTP/1.0\\r\\n\\r\\n' | nc -w 3 " + name + " 80 2>&1 | tail -n 1";
         return docker(member, "exec", container, "sh", "-c", line);
@@ -68,7 +72,7 @@ class AttachableNetworkTest {
                     """.formatted(TestImages.ECHO));
             var task = first.host().engine().containers().getFirst().getId();
             Await.until(
-                    "the network is on the other machine",
+                    "the network exists on the other node",
                     LabCluster.LIMIT,
                     () -> docker(second, "network", "ls", "--format", "{{.Name}}")
                             .lines()
@@ -92,13 +96,13 @@ class AttachableNetworkTest {
 
             docker(second, "rm", "-f", "visitor", "guest");
             Await.until(
-                    "its name is gone",
+                    "the container's name no longer resolves",
                     LabCluster.LIMIT,
                     () -> ask(first, task, "visitor").contains("bad address"));
             first.good("rm", "demo");
             first.good("network", "rm", NETWORK);
             Await.until(
-                    "nothing of it stays",
+                    "the network is removed from the other node",
                     LabCluster.LIMIT,
                     () -> !docker(second, "network", "ls", "--format", "{{.Name}}")
                             .contains(NETWORK));

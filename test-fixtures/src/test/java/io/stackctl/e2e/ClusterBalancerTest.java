@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An outside load balancer has the nodes as its servers, and need not know where tasks are. */
+/** An external load balancer uses the nodes as its servers, without knowing where the tasks run. */
 @Tag("cluster")
 class ClusterBalancerTest {
     private static final Path SAMPLE = Path.of("..", "samples", "haproxy", "haproxy.cfg");
@@ -35,7 +35,7 @@ class ClusterBalancerTest {
         cluster = LAB.cluster();
     }
 
-    /** The columns of its statistics: name 1, state 17, failed requests 13, 14, and the last check 36. */
+    /** HAProxy's statistics, with these columns: name 1, state 17, failed requests 13 and 14, last check 36. */
     private List<String[]> servers() {
         var wget = Commands.path("busybox", "busybox-static") + " wget -q -O - ";
         return cluster.lab().fabric().outside(wget + "'http://" + Fabric.OUTSIDE + "/haproxy?stats;csv'").stream()
@@ -63,7 +63,7 @@ class ClusterBalancerTest {
         var haproxy = PackageLayer.with("haproxy").within(root, "exec haproxy -db -f " + file);
         var process = cluster.lab().fabric().startOutside(haproxy);
         try {
-            Await.until("it has looked at all of them", LabCluster.LIMIT, () -> {
+            Await.until("HAProxy has checked all servers", LabCluster.LIMIT, () -> {
                 var servers = servers();
                 return servers.size() == 3
                         && servers.stream().allMatch(columns -> columns[17].equals("UP") && columns[36].equals("L4OK"));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What may happen to the machines of a cluster, and to the cables between them. */
+/** Tests node and network failures. */
 @Tag("cluster")
 class ClusterFaultsTest {
     private static final Duration LIMIT = LabCluster.LIMIT;
@@ -34,7 +34,7 @@ class ClusterFaultsTest {
         cluster.deployed(cluster.leader(), "demo", ClusterTest.FIVE);
     }
 
-    /** Until a manager calls the node what is wanted. */
+    /** Waits until a manager reports that status for the node. */
     private void awaitStatus(Member asked, Member node, String status) {
         Await.until(
                 node.name() + " is " + status,
@@ -44,10 +44,13 @@ class ClusterFaultsTest {
                                 line.name().equals(node.name()) && line.status().equals(status)));
     }
 
-    /** For longer than the 5 s after which a silent machine is down: its port is refused, so it lives. */
+    /**
+     * Checks for longer than the 5 s after which a silent node is marked down. A refused connection shows that the host
+     * is up.
+     */
     private void assertStays(Member asked, Member node, String status) {
         var end = System.nanoTime() + LONGER_THAN_DOWN_TIME.toNanos();
-        Await.until("the time is over", LIMIT, () -> {
+        Await.until("the observation period is over", LIMIT, () -> {
             assertThat(cluster.nodes(asked).values())
                     .filteredOn(line -> line.name().equals(node.name()))
                     .allSatisfy(line -> assertThat(line.status()).isEqualTo(status));
@@ -55,7 +58,7 @@ class ClusterFaultsTest {
         });
     }
 
-    /** The stack that is always there and those have all their tasks, each once. */
+    /** Waits until every task of the demo stack and of the given stacks runs exactly once. */
     private void awaitTruth(Member asked, String... stacks) {
         Stream.concat(Stream.of("demo"), Stream.of(stacks)).forEach(stack -> cluster.awaitRunning(asked, stack, 5));
         cluster.awaitTruth(asked);
@@ -98,16 +101,16 @@ class ClusterFaultsTest {
         assertThat(cluster.containers()).isEqualTo(before);
     }
 
-    /** With live-restore: nothing is wrong with what runs there, and the managers say what is. */
+    /** With live-restore the containers are unaffected, and the managers report the engine failure. */
     @Test
     void containersThatOutliveTheirEngineStayWhereTheyAreAndSaySo() {
         var leader = cluster.leader();
         var worker = cluster.member(5);
         var before = cluster.containers();
         worker.host().engine().kill();
-        Await.until("ps says why", LIMIT, () -> onHost5(leader, "Docker Engine"));
+        Await.until("ps shows the reason", LIMIT, () -> onHost5(leader, "Docker Engine"));
         var end = System.nanoTime() + LONGER_THAN_ENGINE_GRACE.toNanos();
-        Await.until("the time is over", LIMIT, () -> {
+        Await.until("the observation period is over", LIMIT, () -> {
             assertThat(cluster.runningByHost(leader, "demo").keySet()).contains("host5");
             return System.nanoTime() - end > 0;
         });
@@ -136,7 +139,7 @@ class ClusterFaultsTest {
                         List.of("/bin/sh", "-c", "kill -9 " + processes + "; sleep 5"),
                         Map.of(),
                         worker.host().folder().resolve("kill.log"));
-        Await.until("ps does not say that it runs", LIMIT, () -> onHost5(leader, "Unknown (engine down)"));
+        Await.until("ps no longer shows the task as running", LIMIT, () -> onHost5(leader, "Unknown (engine down)"));
         cluster.awaitRunning(leader, "demo", 5);
         assertThat(cluster.runningByHost(leader, "demo").keySet()).doesNotContain("host5");
 
@@ -156,7 +159,7 @@ class ClusterFaultsTest {
         cluster.lab().fabric().cut(worker.host());
         awaitStatus(cluster.leader(), worker, "Down");
         cluster.awaitRunning(cluster.leader(), "demo", 5);
-        // Nobody told the machine to stop anything, and nobody can.
+        // The node is unreachable, so nothing can tell it to stop the task.
         assertThat(worker.tasksRunning()).hasSize(1);
 
         cluster.lab().fabric().heal();
@@ -171,7 +174,7 @@ class ClusterFaultsTest {
         cluster.lab().fabric().cut(former.host());
         cluster.deployed(other, "second", ClusterTest.FIVE);
         Await.until(
-                "another leads",
+                "another manager is the leader",
                 LIMIT,
                 () -> cluster.nodes(other).values().stream()
                         .anyMatch(node -> node.leads() && !node.name().equals(former.name())));
@@ -240,17 +243,19 @@ class ClusterFaultsTest {
         var other = cluster.node(leader, demoted).id();
         leader.good("node", "promote", promoted);
         Await.until(
-                "host5 manages", LIMIT, () -> !cluster.nodes(cluster.member(5)).isEmpty());
+                "host5 is a manager",
+                LIMIT,
+                () -> !cluster.nodes(cluster.member(5)).isEmpty());
         cluster.member(5).good("node", "demote", other);
         Await.until(
-                demoted.name() + " works",
+                demoted.name() + " is a worker",
                 LIMIT,
                 () -> demoted.run("node", "ls").err().contains("This node is not a swarm manager."));
         cluster.deployed(cluster.member(5), "second", ClusterTest.FIVE);
 
         leader.good("node", "promote", other);
         Await.until(
-                demoted.name() + " manages",
+                demoted.name() + " is a manager",
                 LIMIT,
                 () -> !cluster.nodes(demoted).isEmpty());
         demoted.good("node", "demote", promoted);
@@ -261,8 +266,8 @@ class ClusterFaultsTest {
     }
 
     /**
-     * Its daemon starts where the old address is gone, and reaches nobody before it is told, nor needs to. Nobody answers at that
-     * address either, so the machine counts as lost in between and its tasks may run elsewhere.
+     * The daemon starts without its old address and reaches no other node until it is given the new one. Nothing
+     * responds at the old address, so the node counts as down in the meantime and its tasks may be rescheduled.
      */
     @Test
     void aManagerWhoseMachineGotAnotherAddressIsFoundThere() {
@@ -274,7 +279,7 @@ class ClusterFaultsTest {
         manager.awaitDaemon();
         manager.good("swarm", "update", "--advertise-addr", manager.host().address());
         Await.until(
-                "the others know its address",
+                "the other managers know the new address",
                 LIMIT,
                 () -> leader.good("node", "inspect", manager.name()).contains(manager.address()));
         cluster.awaitWhole();
@@ -290,7 +295,7 @@ class ClusterFaultsTest {
         awaitTruth(leader);
     }
 
-    /** One line from each machine, and a word for the machine that says nothing. */
+    /** Expects one line from each node, and a warning about the unreachable node. */
     @Test
     void logsOfAllMachinesComeTogetherAndOneThatIsAwayIsNamed() {
         var leader = cluster.leader();
@@ -308,7 +313,7 @@ class ClusterFaultsTest {
         var away = cluster.member(5);
         away.daemon().kill();
         Await.until(
-                "its lines are missing",
+                "the node's log lines are missing",
                 LIMIT,
                 () -> leader.run("service", "logs", "--strict", "job_say").code() != 0);
         var rest = leader.run("service", "logs", "job_say");
@@ -317,7 +322,7 @@ class ClusterFaultsTest {
         assertThat(rest.err()).contains(away.name());
     }
 
-    /** Nobody can tell the machine to stop it: it does so by itself, before another one starts it. */
+    /** The isolated node must stop the task by itself before another node starts the replacement. */
     @Test
     void aTaskWithALeaseHasEndedOnAMachineThatIsCutOffBeforeItRunsElsewhere() {
         var leader = cluster.leader();
@@ -336,12 +341,14 @@ class ClusterFaultsTest {
                 .getFirst();
 
         cluster.lab().fabric().cut(cluster.member(5).host());
-        Await.until("it runs elsewhere", LIMIT, () -> {
+        Await.until("the task runs on another node", LIMIT, () -> {
             boolean ended = !cluster.member(5).tasksRunning().contains(first);
             boolean elsewhere = !cluster.runningByHost(leader, "single")
                     .getOrDefault("host4", List.of())
                     .isEmpty();
-            assertThat(elsewhere && !ended).as("two at once").isFalse();
+            assertThat(elsewhere && !ended)
+                    .as("both tasks run at the same time")
+                    .isFalse();
             return elsewhere;
         });
         cluster.lab().fabric().heal();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Names and published ports work on a machine with a firewall, once that lets pass what the manual says. */
+/** DNS and published ports work on a host whose firewall allows the traffic that the manual lists. */
 @Tag("cluster")
 class ClusterFirewallsTest {
     @RegisterExtension
@@ -27,7 +27,7 @@ class ClusterFirewallsTest {
         ways.deploy(cluster.member(1));
     }
 
-    /** With its firewall: the next test finds it booted anew. */
+    /** Powering off discards the firewall, so the next test gets a freshly booted host. */
     @AfterEach
     void switchOff() {
         guarded.host().powerOff();
@@ -47,7 +47,7 @@ class ClusterFirewallsTest {
         ways.await(cluster.member(1));
     }
 
-    /** The engine starts after it, as at a boot, and puts its bridges into a zone of its own. */
+    /** The engine starts after firewalld, as it does at boot, and puts its bridges into its own zone. */
     @Test
     void behindFirewalld() throws IOException {
         var firewalld = PackageLayer.with("firewalld", "dbus");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A single replica that comes up slowly is a pause for whoever asks for it, and no error. */
+/** While a single replica starts slowly, clients see a delay but no error. */
 @Tag("cluster")
 class ClusterHeldConnectionsTest {
     private static final int UPDATES = 2;
@@ -35,7 +35,7 @@ class ClusterHeldConnectionsTest {
         cluster.close();
     }
 
-    /** Longer than connections are held without a word, and shorter than the file says. */
+    /** The start takes longer than connections are held by default, but less than the {@code x-park} time. */
     private static String stack(int version) {
         return """
                 services:
@@ -70,7 +70,9 @@ class ClusterHeldConnectionsTest {
                 cluster.deployed(manager, "demo", stack(version));
                 long before = answers().size();
                 Await.until(
-                        "everybody goes on", LabCluster.LIMIT, () -> answers().size() > before + 10);
+                        "the clients get responses again",
+                        LabCluster.LIMIT,
+                        () -> answers().size() > before + 10);
             }
             assertThat(answers()).doesNotContain("failed").hasSizeGreaterThan(UPDATES);
             var asked = Files.readString(said);
@@ -82,7 +84,7 @@ class ClusterHeldConnectionsTest {
         }
     }
 
-    /** What the containers of both machines heard. */
+    /** The results that the clients on both nodes logged. */
     private List<String> answers() {
         return manager.good("logs", "--raw", "demo_client").lines().toList();
     }

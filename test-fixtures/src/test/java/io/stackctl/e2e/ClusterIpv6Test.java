@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tasks on several machines reach each other by IPv6, and clients reach them. */
+/** Tasks on different nodes reach each other over IPv6, and external clients reach them. */
 @Tag("cluster")
 class ClusterIpv6Test {
-    /** A task on each machine. */
+    /** One task on each node. */
     private static final String STACK = """
             services:
               web:
@@ -27,7 +27,7 @@ class ClusterIpv6Test {
               default: {enable_ipv6: true}
             """.formatted(TestImages.ECHO);
 
-    /** A task on the first machine alone; its network is on all. */
+    /** The web task runs only on the first node, but its network exists on all nodes. */
     private static final String ELSEWHERE = """
             services:
               web:
@@ -41,14 +41,14 @@ class ClusterIpv6Test {
               default: {enable_ipv6: true}
             """.formatted(TestImages.ECHO);
 
-    /** Who answers by the addresses that a name has for IPv6, each asked so often. */
+    /** Sends a given number of requests to each IPv6 address of a name and prints which task responds. */
     private static final String ASK = """
             for address in $(nslookup -type=aaaa %s | sed -n 's/^Address: \\(.*:.*\\)/\\1/p'); do
               for i in $(seq %d); do printf 'GET / HTTP/1.0\\r\\n\\r\\n' | nc -w 5 $address 80 | tail -n 1; done
             done
             """;
 
-    /** Takes the services' own addresses from the bridges of a machine. */
+    /** Removes the virtual IPs from a host's bridges. */
     private static final String FORGET_SERVICES = """
             lines=$(ip -oneline -6 address show |
               sed -n 's/^[0-9]*: \\(br-[^ ]*\\) *inet6 \\([^ ]*[/]128\\) .*/ip address del \\2 dev \\1/p')
@@ -76,17 +76,17 @@ class ClusterIpv6Test {
             awaitAnswers(asked, task, ASK.formatted("tasks.web", 1), web);
             awaitAnswers(asked, task, ASK.formatted("web", 2 * web.size()), web);
         }
-        // As newer engines do when they start.
+        // Newer engines do this when they start.
         asked.host().run(FORGET_SERVICES);
         for (var task : cluster.tasks(asked, "demo")) {
             awaitAnswers(asked, task, ASK.formatted("web", 2 * web.size()), web);
         }
     }
 
-    /** Names of tasks reach the machines one after the other. */
+    /** Waits because DNS updates reach the nodes at different times. */
     private static void awaitAnswers(Member asked, LabCluster.TaskLine task, String script, Set<String> expected) {
         Await.until(
-                "each task answers the one on " + task.node(),
+                "every task responds to the task on " + task.node(),
                 LabCluster.LIMIT,
                 () -> new TreeSet<>(asked.run("exec", task.id(), "sh", "-c", script)
                                 .out()
@@ -95,7 +95,7 @@ class ClusterIpv6Test {
                         .equals(expected));
     }
 
-    /** By the names that containers have inside. */
+    /** The containers' host names. */
     private Set<String> containers() {
         return cluster.members().stream()
                 .flatMap(member -> member.host().engine().containers().stream())
@@ -113,12 +113,14 @@ class ClusterIpv6Test {
     @Test
     void aClientThatComesByIpv6IsLedToATaskOfAnotherMachine() {
         cluster.deployed(cluster.member(1), "demo", ELSEWHERE);
-        // By way of the proxy it would be an address of IPv4.
-        awaitAnswer(
-                "the task sees the address that the asked machine has on its network", "[0-9a-f]{12} [0-9a-f]{1,4}");
+        // Through the proxy, the task would see an IPv4 address.
+        awaitAnswer("the task sees the receiving node's address on the overlay network", "[0-9a-f]{12} [0-9a-f]{1,4}");
     }
 
-    /** What a client outside hears from the fourth machine. {@code expected}: the task, and the end of the address that it sees. */
+    /**
+     * Waits for a response from the fourth node to an external client. {@code expected} matches the task and the end of
+     * the client address that it sees.
+     */
     private void awaitAnswer(String what, String expected) {
         var member = cluster.member(4);
         var busybox = Commands.path("busybox", "busybox-static");

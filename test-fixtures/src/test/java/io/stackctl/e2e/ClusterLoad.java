@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A service under load on a cluster: from outside through the published port of some machines, and from containers by its
- * name, over TCP and UDP, on new connections and on kept ones.
+ * A service under load in a cluster: from outside through the published port of some nodes, and from containers by
+ * service name, over TCP and UDP, on new and persistent connections.
  */
 final class ClusterLoad implements AutoCloseable {
     private static final String STACK = "load";
@@ -25,12 +25,15 @@ final class ClusterLoad implements AutoCloseable {
     private final Map<Member, Load> inside = new LinkedHashMap<>();
     private int version = 1;
 
-    /** Deploys it, and begins to ask. {@code asked}: by their ports; {@code asking}: have a container that asks. */
+    /**
+     * Deploys the service and starts the load. {@code asked} nodes receive requests on their published port; {@code
+     * asking} nodes run a client container.
+     */
     ClusterLoad(LabCluster cluster, int replicas, List<Member> asked, List<Member> asking) throws IOException {
         this(cluster, replicas, asked, asking, Load.THREADS);
     }
 
-    /** {@code threads}: that ask by each way, of each kind. */
+    /** {@code threads} is the number of client threads per network path and request kind. */
     ClusterLoad(LabCluster cluster, int replicas, List<Member> asked, List<Member> asking, int threads)
             throws IOException {
         this.cluster = cluster;
@@ -50,7 +53,7 @@ final class ClusterLoad implements AutoCloseable {
         }
     }
 
-    /** By the way that they ask. */
+    /** The clients, by network path. */
     private Map<String, Load> all() {
         var all = new TreeMap<String, Load>();
         outside.forEach((name, load) -> all.put("port of " + name, load));
@@ -58,7 +61,7 @@ final class ClusterLoad implements AutoCloseable {
         return all;
     }
 
-    /** Another version of the service, whose tasks are replaced. */
+    /** Deploys a new version of the service, which replaces its tasks. */
     void update(String order, int replicas) {
         version++;
         deploy(order, replicas);
@@ -68,7 +71,7 @@ final class ClusterLoad implements AutoCloseable {
         cluster.deployed(cluster.leader(), STACK, file(order, replicas));
     }
 
-    /** The version before, whose tasks come back in the order of the update that is taken back. */
+    /** Rolls back to the previous version, in the order of the update being rolled back. */
     void rollback() {
         cluster.leader().good("service", "rollback", SERVICE);
     }
@@ -78,7 +81,7 @@ final class ClusterLoad implements AutoCloseable {
         Await.until(to + " replicas", LabCluster.LIMIT, () -> running() == to);
     }
 
-    /** How many tasks serve, when that is as many as there shall be; else none. */
+    /** The number of running tasks if it equals the desired count, otherwise 0. */
     int running() {
         return cluster.leader()
                 .run("service", "ls", "--format", "{{.Name}} {{.Replicas}}")
@@ -92,7 +95,7 @@ final class ClusterLoad implements AutoCloseable {
                 .orElse(0);
     }
 
-    /** Takes all tasks from a machine, and gives it back. */
+    /** Drains a node and makes it active again. */
     void drain(Member member) {
         var leader = cluster.leader();
         var node = cluster.node(leader, member).id();
@@ -104,7 +107,7 @@ final class ClusterLoad implements AutoCloseable {
         leader.good("node", "update", "--availability", "active", node);
     }
 
-    /** Everybody hangs up and waits, once what is under way has ended. */
+    /** Makes all clients finish their current requests, disconnect and wait. */
     void pause() throws IOException {
         for (var load : all().values()) {
             load.pause();
@@ -117,7 +120,7 @@ final class ClusterLoad implements AutoCloseable {
         }
     }
 
-    /** The same for those who ask a machine, or from it. */
+    /** Pauses the clients that send requests to or from a node. */
     void pause(Member member) throws IOException {
         for (var load : of(member)) {
             load.pause();
@@ -130,7 +133,7 @@ final class ClusterLoad implements AutoCloseable {
         }
     }
 
-    /** So far, of the same. */
+    /** The counts so far of the clients that send requests to or from a node. */
     List<Load.Counts> counts(Member member) {
         return of(member).stream().map(Load::counts).toList();
     }
@@ -141,7 +144,7 @@ final class ClusterLoad implements AutoCloseable {
                 .toList();
     }
 
-    /** So far. */
+    /** The counts so far. */
     Load.Counts counts() {
         return all().values().stream().map(Load::counts).reduce(Load.Counts.NONE, Load.Counts::plus);
     }
@@ -150,7 +153,7 @@ final class ClusterLoad implements AutoCloseable {
         return counts().good();
     }
 
-    /** Ends it, and says what came of it. */
+    /** Stops the load and returns the totals. */
     Load.Counts end() throws IOException {
         var counts = Load.Counts.NONE;
         for (var way : all().entrySet()) {
@@ -164,7 +167,7 @@ final class ClusterLoad implements AutoCloseable {
         return counts;
     }
 
-    /** Nobody asks any more, also after a failure: the next test needs the machine. */
+    /** Stops the clients even after a failure, because the next test needs the CPU. */
     @Override
     public void close() throws IOException {
         for (var load : all().values()) {
@@ -202,7 +205,7 @@ final class ClusterLoad implements AutoCloseable {
                         clients);
     }
 
-    /** A service of a compose file that asks the service {@code web} from that machine. */
+    /** A compose service that sends requests to the service {@code web} from the given node. */
     static String client(Member member, Load load, List<String> kinds) {
         return """
                   client-%1$s:

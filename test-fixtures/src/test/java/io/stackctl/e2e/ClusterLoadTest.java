@@ -14,14 +14,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Whatever is done to a cluster by its operator, no request to a service is lost. {@code -Dload.requests=10000 -Dload.updates=1} makes each
- * test a matter of a minute.
+ * No operator action causes a request to a service to fail. With {@code -Dload.requests=10000 -Dload.updates=1}, each
+ * test takes about a minute.
  */
 @Tag("cluster")
-@Isolated("five machines need all of this one")
+@Isolated("five nodes need the whole host")
 class ClusterLoadTest {
     private static final long REQUESTS = Long.getLong("load.requests", 100_000);
-    /** Of each order. */
+    /** Per update order. */
     private static final int UPDATES = Integer.getInteger("load.updates", 10);
 
     private static final long SOME = 1_000;
@@ -37,7 +37,10 @@ class ClusterLoadTest {
         cluster = LAB.cluster();
     }
 
-    /** Asked are two managers and a worker; the containers that ask are on the workers, for they end with a drain. */
+    /**
+     * Requests go to two managers and a worker. The client containers run on the workers, because a drain would stop
+     * them.
+     */
     private ClusterLoad begin() throws IOException {
         return begin(Load.THREADS);
     }
@@ -58,12 +61,12 @@ class ClusterLoadTest {
 
     private static void assertNothingFailed(Load.Counts counts) {
         assertThat(counts.failures())
-                .as("failed of %d; slow: %s", counts.good(), counts.slow())
+                .as("failures beside %d successful requests; slow: %s", counts.good(), counts.slow())
                 .isEmpty();
         assertThat(counts.failed()).isZero();
     }
 
-    /** What fails here is no fault of a change. */
+    /** The baseline: a failure here is not caused by a change. */
     @Test
     void noRequestFailsWhileNothingChanges() throws IOException {
         try (var load = begin()) {
@@ -80,7 +83,8 @@ class ClusterLoadTest {
             load.scale(10);
             load.scale(2);
             load.scale(10);
-            // It is away for longer than its supervisor would let it: the others change what its machine leads to.
+            // The daemon stays down longer than its supervisor would allow, while the other managers change its node's
+            // backends.
             cluster.leader().daemon().kill();
             load.update("start-first", 10);
             assertNothingFailed(load);
@@ -88,8 +92,8 @@ class ClusterLoadTest {
     }
 
     /**
-     * Each kernel knows tens of thousands of connections, those of the tasks that end among them, and clients come again from ports that it still
-     * remembers.
+     * Each kernel tracks tens of thousands of connections, including those of tasks that stop, and clients reuse source
+     * ports that are still tracked.
      */
     @Test
     void noRequestFailsWhileTheKernelsForgetManyConnections() throws IOException {
@@ -118,7 +122,7 @@ class ClusterLoadTest {
         }
     }
 
-    /** Every machine gets and loses a bridge, a tunnel, a service address and published ports. */
+    /** Every node adds and removes a bridge, a tunnel, a virtual IP and published ports. */
     @Test
     void noRequestFailsWhileAnotherStackIsDeployedAndRemoved() throws IOException {
         try (var load = begin()) {
@@ -133,7 +137,7 @@ class ClusterLoadTest {
                         """.formatted(TestImages.ECHO));
                 cluster.leader().good("rm", "other");
                 Await.until(
-                        "its containers are gone",
+                        "the stack's containers are gone",
                         LabCluster.LIMIT,
                         () -> cluster.containers().equals(before));
             }
@@ -160,7 +164,7 @@ class ClusterLoadTest {
         }
     }
 
-    /** The selection that runs with everything else. */
+    /** The subset that runs with the regular end-to-end tests. */
     @Test
     @Tag("e2e")
     void noRequestFailsThroughAnUpdateAndADrainNorOnceAKilledMachineCountsAsLost() throws IOException {
@@ -175,10 +179,10 @@ class ClusterLoadTest {
             assertThat(killed.tasksRunning()).isNotEmpty();
             killed.host().powerOff();
             Await.until(
-                    "its tasks run elsewhere",
+                    "the node's tasks run elsewhere",
                     LabCluster.LIMIT,
                     () -> !cluster.node(cluster.leader(), killed).ready() && load.running() == everywhere);
-            // Who was connected to it, or tried to be, has given up.
+            // After the pause, every client that was connected or connecting to the lost node has given up.
             load.pause();
             long lost = load.counts().failed();
             load.resume();

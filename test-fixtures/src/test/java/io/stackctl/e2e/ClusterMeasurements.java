@@ -7,9 +7,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Measures a cluster of three managers and two workers on the hosts of a lab. The tool runs in this process, so that the
- * figures are the cluster's and not those of starting a JVM. {@code docs/benchmarks/run-cluster} starts it; {@code
- * docs/benchmarks.md} tells what came out.
+ * Measures a lab cluster of three managers and two workers. The CLI runs in this process, so the figures exclude JVM
+ * startup. Run it with {@code docs/benchmarks/run-cluster}; the results are in {@code docs/benchmarks.md}.
  */
 final class ClusterMeasurements {
     private static final Duration LIMIT = LabCluster.LIMIT;
@@ -19,7 +18,7 @@ final class ClusterMeasurements {
     private static final int JOINS = 6;
     private static final int TASKS = 100;
 
-    /** All tasks on the machines with the label. */
+    /** Runs all tasks on the labeled nodes. */
     private static final String LABELLED = """
             services:
               web:
@@ -38,7 +37,7 @@ final class ClusterMeasurements {
         this.figures = figures;
     }
 
-    /** Arguments: the file for the results, then which parts; all without. */
+    /** Arguments: the results file, then the parts to run (default: all). */
     public static void main(String[] arguments) throws Exception {
         var parts = arguments.length > 1 ? List.of(arguments).subList(1, arguments.length) : PARTS;
         var figures = new Figures();
@@ -86,9 +85,11 @@ final class ClusterMeasurements {
             figures.add("leader kill -9 to the next accepted write", since(begin));
             leader.startDaemon();
             leader.awaitDaemon();
-            // It counts as ready all the while; without it the next leader's death would be that of the majority.
+            // The node shows as ready throughout. Until it rejoins, killing the next leader would lose the quorum.
             Await.until(
-                    "it is a manager again", LIMIT, () -> !cluster.nodes(leader).isEmpty());
+                    "the former leader is a manager again",
+                    LIMIT,
+                    () -> !cluster.nodes(leader).isEmpty());
             cluster.awaitWhole();
         }
     }
@@ -105,7 +106,7 @@ final class ClusterMeasurements {
             label(from, "pool=a");
             cluster.deployed(leader, "demo", LABELLED);
             label(to, "pool=a");
-            // By its events: to ask for its containers again and again would slow down the engine that is measured.
+            // Uses events, because polling for containers would slow down the engine being measured.
             try (var starts = new Starts(to.host().engine().address(), 5)) {
                 long begin = System.nanoTime();
                 loss.of(from);
@@ -133,20 +134,23 @@ final class ClusterMeasurements {
             worker.good("swarm", "leave", "--force");
             leader.good("node", "rm", "--force", former);
             Await.until(
-                    "its daemon is free",
+                    "the worker has left the cluster",
                     LIMIT,
                     () -> worker.listens() && !cluster.nodes(leader).containsKey("host5"));
             long begin = System.nanoTime();
             cluster.join(cluster.member(1), worker);
             figures.add("join a worker, to the end of the command", since(begin));
-            Await.until("it is ready", LIMIT, () -> cluster.node(leader, worker).ready());
+            Await.until(
+                    "the worker is ready",
+                    LIMIT,
+                    () -> cluster.node(leader, worker).ready());
             figures.add("join a worker, to ready in `node ls`", since(begin));
         }
     }
 
     private void memory() throws Exception {
-        // A daemon takes the cache of workers at its start: one worker is measured with it, one as it was when it
-        // joined.
+        // A daemon picks the worker AOT cache at startup. One worker is measured with that cache, the other as it was
+        // when it joined.
         cluster.member(5).restartDaemonWith();
         cluster.awaitWhole();
         memory("idle");

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What single machines and their firewalls do to the connections of a cluster. */
+/** Tests how individual hosts and their firewalls affect a cluster's connections. */
 @Tag("cluster")
 class ClusterNetworkTest {
-    /** On the last two machines, one task each. */
+    /** One task on each of the last two nodes. */
     private static final String WEB = """
             services:
               web:
@@ -60,7 +60,7 @@ class ClusterNetworkTest {
             program.kill();
         }
         Await.until(
-                "the port is served there too",
+                "that node serves the port too",
                 LabCluster.LIMIT,
                 () -> ask(taken).endsWith(" " + Fabric.OUTSIDE));
     }
@@ -83,7 +83,7 @@ class ClusterNetworkTest {
         }
     }
 
-    /** They share the machine, and so its address on the way between nodes. */
+    /** Both services run on one node, so they share its address on the path between nodes. */
     @Test
     void twoServicesHaveTheSamePortOnTwoAddressesOfOneMachine() {
         var member = cluster.member(5);
@@ -114,7 +114,7 @@ class ClusterNetworkTest {
         }
     }
 
-    /** Half of the connections are with each task. Those with the lost one would wait for a quarter of an hour. */
+    /** Each task has half of the connections. Without a reset, those to the lost task would hang for 15 minutes. */
     @Test
     void whoIsConnectedToAMachineThatIsLostHearsIt() {
         cluster.deployed(cluster.member(1), "demo", WEB.formatted(TestImages.POLITE));
@@ -126,7 +126,7 @@ class ClusterNetworkTest {
                 .toList();
         try {
             Await.until(
-                    "all are connected",
+                    "all clients are connected",
                     LabCluster.LIMIT,
                     () -> cluster.lab()
                                     .fabric()

@@ -152,7 +152,7 @@ class ClusterReleaseTest {
         assertThat(run.code()).as(run.all()).isEqualTo(code);
     }
 
-    /** What each running container of the application reports. */
+    /** The release that each running application container reports. */
     private List<String> releases() {
         return manager.good(
                         "ps",

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What services do that are spread over the machines of a cluster. */
+/** Tests services that are spread over the nodes of a cluster. */
 @Tag("cluster")
 class ClusterServicesTest {
     @RegisterExtension
@@ -47,16 +47,19 @@ class ClusterServicesTest {
         manager = cluster.leader();
     }
 
-    /** One replica on each machine, two updated at a time. The port of a machine is served, or refused: nothing between. */
+    /**
+     * One replica per node, updated two at a time. A connection to a node's port is either served completely or
+     * refused.
+     */
     @Test
     void anUpdateAndItsRollbackGoOverTheMachinesAndNobodyWhoAsksGetsHalfAnAnswer() {
         cluster.deployed(manager, "demo", web(TestImages.ECHO));
         var before = cluster.containers();
         var said = client(cluster.members());
-        Await.until("each machine answers", LabCluster.LIMIT, () -> answering(said, "1") == 5);
+        Await.until("every node responds", LabCluster.LIMIT, () -> answering(said, "1") == 5);
 
         cluster.deployed(manager, "demo", web(TestImages.ECHO_2));
-        Await.until("each machine answers anew", LabCluster.LIMIT, () -> answering(said, "2") == 5);
+        Await.until("every node responds with the new version", LabCluster.LIMIT, () -> answering(said, "2") == 5);
         cluster.awaitTruth(manager);
         assertThat(cluster.containers().values())
                 .allSatisfy(tasks -> assertThat(tasks).hasSize(1));
@@ -64,7 +67,7 @@ class ClusterServicesTest {
                 assertThat(cluster.containers().get(host)).as(host).doesNotContainAnyElementsOf(tasks));
 
         manager.good("rollback", "demo");
-        Await.until("each machine answers as before", LabCluster.LIMIT, () -> answering(said, "1") == 5);
+        Await.until("every node responds with the old version", LabCluster.LIMIT, () -> answering(said, "1") == 5);
         cluster.awaitTruth(manager);
         assertThat(lines(said))
                 .allMatch(line -> line.endsWith(" 1") || line.endsWith(" 2") || line.endsWith("Connection refused"));
@@ -84,11 +87,14 @@ class ClusterServicesTest {
                 """.formatted(image);
     }
 
-    /** A client on the first machine, for as long as that one has power; what it heard is in the file. */
+    /**
+     * Starts a client on the first node that runs until that host is powered off. Returns the file that records the
+     * responses.
+     */
     private Path client(List<Member> asked) {
         var said = cluster.member(1).host().folder().resolve("client-" + System.nanoTime() + ".log");
         var hosts = asked.stream().map(member -> member.host().address()).collect(Collectors.joining(" "));
-        // Asks each machine in turn, as a load balancer in front of them does, and writes who said what.
+        // Queries the nodes in turn, like an external load balancer, and logs each node's response.
         var script = """
                 while :; do
                   for host in %2$s; do
@@ -100,14 +106,14 @@ class ClusterServicesTest {
         return said;
     }
 
-    /** How many machines gave that answer when they were asked last. */
+    /** The number of nodes whose latest response is the given one. */
     private static long answering(Path said, String answer) {
         var last = new TreeMap<String, String>();
         lines(said).forEach(line -> last.put(line.split(" ", 2)[0], line.split(" ", 2)[1]));
         return last.values().stream().filter(answer::equals).count();
     }
 
-    /** Without one that is being written. */
+    /** Omits a last line that is still being written. */
     private static List<String> lines(Path file) {
         try {
             var text = Files.readString(file);
@@ -121,31 +127,34 @@ class ClusterServicesTest {
     void everyMachineAnswersForAPublishedPortWhereverItsTaskIs() {
         cluster.deployed(manager, "demo", pinned("host5"));
         var said = client(cluster.workers());
-        Await.until("both workers answer", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
+        Await.until("both workers respond", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
         cluster.deployed(manager, "demo", pinned("host1"));
         Await.until(
-                "both workers still answer", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
+                "both workers still respond", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
         manager.good("rm", "demo");
-        Await.until("nobody answers", LabCluster.LIMIT, () -> last(said).equals(List.of("refused", "refused")));
+        Await.until(
+                "both workers refuse connections",
+                LabCluster.LIMIT,
+                () -> last(said).equals(List.of("refused", "refused")));
     }
 
-    /** Its task runs elsewhere, and both workers are asked all the time. */
+    /** The task runs on another node, and both workers receive requests continuously. */
     @Test
     void aMachineThatIsRemovedFromTheClusterAnswersForNoPublishedPort() {
         cluster.deployed(manager, "demo", pinned("host1"));
         var said = client(cluster.workers());
-        Await.until("both workers answer", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
+        Await.until("both workers respond", LabCluster.LIMIT, () -> last(said).equals(List.of("1", "1")));
         var removed = cluster.member(5);
 
         manager.good("node", "rm", "--force", cluster.node(manager, removed).id());
 
         Await.until(
-                "only the one that is left answers",
+                "only the remaining worker responds",
                 LabCluster.LIMIT,
                 () -> last(said).equals(List.of("1", "refused")));
         cluster.join(manager, removed);
         Await.until(
-                "it answers again as a new node",
+                "the removed worker responds again as a new node",
                 LabCluster.LIMIT,
                 () -> last(said).equals(List.of("1", "1")));
     }
@@ -160,7 +169,7 @@ class ClusterServicesTest {
                 """.formatted(TestImages.ECHO, host);
     }
 
-    /** The last word of each machine's last answer, in the order of their addresses. */
+    /** The last word of each node's latest response, ordered by address. */
     private static List<String> last(Path said) {
         var last = new TreeMap<String, String>();
         lines(said).forEach(line -> last.put(line.split(" ", 2)[0], line.substring(line.lastIndexOf(' ') + 1)));
@@ -192,7 +201,7 @@ class ClusterServicesTest {
         cluster.member(5).powerOn();
         cluster.member(5).awaitDaemon();
         Await.until(
-                "each machine runs one again",
+                "every node runs one task again",
                 LabCluster.LIMIT,
                 () -> cluster.containers().values().stream().allMatch(tasks -> tasks.size() == 1));
         cluster.awaitRunning(manager, "demo", 5);
@@ -201,7 +210,10 @@ class ClusterServicesTest {
         cluster.managers().forEach(member -> assertThat(now.get(member.name())).isEqualTo(whole.get(member.name())));
     }
 
-    /** One machine in the first zone, four in the second: by machines alone it would have one task of five, or none. */
+    /**
+     * The first zone has one node and the second has four. Spreading by node alone would give the first zone about a
+     * fifth of the tasks.
+     */
     @Test
     void tasksAreSpreadOverTheZonesBeforeTheyAreSpreadOverTheMachines() {
         cluster.members()
@@ -225,7 +237,7 @@ class ClusterServicesTest {
                 "node", "update", flag, label, cluster.node(manager, member).id());
     }
 
-    /** Each line once and in its order, while a worker's daemon, the manager that is asked and the leader start anew. */
+    /** Every line arrives once and in order while a worker, the queried manager and the leader restart. */
     @Test
     void whoFollowsALogMissesNothingWhileDaemonsRestart() {
         cluster.deployed(manager, "demo", """
@@ -257,7 +269,7 @@ class ClusterServicesTest {
                                 IntStream.rangeClosed(1, numbers.size()).boxed().toList()));
     }
 
-    /** Until each task was heard again, a few times. */
+    /** Waits until each task has logged a few more lines. */
     private static void awaitMore(Path output) {
         var before = counted(output);
         Await.until("more lines of each task", LabCluster.LIMIT, () -> {

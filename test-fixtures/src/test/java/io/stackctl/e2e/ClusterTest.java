@@ -16,10 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Three managers and two workers, each a machine with its own engine: the selection that runs with everything else. */
+/**
+ * Three managers and two workers, each on a host with its own engine. These are the cluster tests that run with the
+ * regular end-to-end tests.
+ */
 @Tag("e2e")
 @Tag("cluster")
-@Isolated("five machines need all of this one")
+@Isolated("five nodes need the whole host")
 class ClusterTest {
     static final String FIVE = """
             services:
@@ -67,7 +70,10 @@ class ClusterTest {
                 .hasSize(5);
     }
 
-    /** The client looks up the tasks by name, and asks every machine for the published port, two of which have a task. */
+    /**
+     * The client resolves the tasks by name and connects to the published port of every node. Only two nodes run a
+     * task.
+     */
     @Test
     void containersReachThoseOfOtherMachinesByNameAndEveryMachineAnswersForAPublishedPort() {
         var manager = cluster.member(1);
@@ -106,7 +112,7 @@ class ClusterTest {
                 .map(container -> container.getId().substring(0, 12))
                 .collect(Collectors.toSet());
         assertThat(names).hasSize(2);
-        Await.until("each way leads to both tasks", LabCluster.LIMIT, () -> {
+        Await.until("every network path reaches both tasks", LabCluster.LIMIT, () -> {
             var said = manager.good("service", "logs", "--raw", "demo_client")
                     .lines()
                     .collect(Collectors.toSet());
@@ -120,17 +126,17 @@ class ClusterTest {
         var asSeen = names.stream().map(name -> name + " " + Fabric.OUTSIDE).collect(Collectors.toSet());
         for (var member : cluster.members()) {
             var answers = new HashSet<String>();
-            Await.until(member.name() + " leads to both tasks", LabCluster.LIMIT, () -> {
+            Await.until(member.name() + " routes to both tasks", LabCluster.LIMIT, () -> {
                 answers.addAll(askedFromOutside(member, 8080, 4));
                 return answers.size() >= names.size();
             });
             assertThat(answers)
-                    .as("what tasks see when %s is asked", member.name())
+                    .as("client addresses that tasks see via %s", member.name())
                     .isEqualTo(asSeen);
         }
     }
 
-    /** A container of {@link TestImages#ECHO} tells its name, and the address that it sees of the client. */
+    /** A {@link TestImages#ECHO} container responds with its name and the client address that it sees. */
     private List<String> askedFromOutside(Member member, int port, int times) {
         return cluster.lab().fabric().outside("""
                 for i in $(seq %d); do
@@ -155,7 +161,7 @@ class ClusterTest {
             leader.daemon().kill();
             assertThat(deploy.get().code()).as(deploy.get().all()).isZero();
         }
-        // Its machine and its containers live; a daemon that is back in time restarts nothing.
+        // The host and its containers are still up, so a daemon that returns in time restarts nothing.
         cluster.awaitRunning(others.getLast(), "demo", 5);
         assertThat(cluster.leader()).isNotEqualTo(leader);
         leader.startDaemon();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Who reaches whom on a manager and a worker, whatever else their operator does with these machines. */
+/** Tests connectivity and isolation on a manager and a worker, under various host configurations. */
 @Tag("cluster")
 class ClusterTrafficTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -38,7 +38,8 @@ class ClusterTrafficTest {
     @BeforeAll
     static void found() {
         var lab = Lab.start(2);
-        // Strict about reverse paths, and as an engine leaves a machine that was no router before.
+        // Enables strict reverse path filtering, and the FORWARD policy that the engine sets on a host that was not a
+        // router.
         lab.onEach(host -> host.run("echo 1 > /proc/sys/net/ipv4/conf/all/rp_filter; iptables -w -P FORWARD DROP"));
         cluster = LabCluster.found(lab, 1);
         manager = cluster.member(1);
@@ -81,10 +82,10 @@ class ClusterTrafficTest {
                     .filter(other -> !other.equals(own))
                     .flatMap(List::stream)
                     .toList();
-            assertThat(task.ask(foreign)).as("%s asks %s", own, foreign).containsOnly(LabTask.NOBODY);
-            // By its name, and by the two addresses on the network that they share.
+            assertThat(task.ask(foreign)).as("%s connects to %s", own, foreign).containsOnly(LabTask.NOBODY);
+            // Reachable by name and by the two addresses on the shared network.
             assertThat(task.ask(ofAll))
-                    .as("%s asks %s", own, ofAll)
+                    .as("%s connects to %s", own, ofAll)
                     .filteredOn(all.name()::equals)
                     .hasSize(3);
         }
@@ -123,7 +124,7 @@ class ClusterTrafficTest {
         assertThatATaskAnswersOn(networksWhoseNamesSortAgainstTheirIds("plain"));
     }
 
-    /** The engine knows these by their names, and chooses the task's default route by that. */
+    /** The engine knows attachable networks by name, and picks the task's default route by name order. */
     @Test
     void aTaskOnTwoAttachableNetworksAnswersWhereReversePathsAreChecked() {
         assertThatATaskAnswersOn(networksWhoseNamesSortAgainstTheirIds("open", "--attachable"));
@@ -147,7 +148,7 @@ class ClusterTrafficTest {
         }
     }
 
-    /** Ids are a matter of chance: networks are made until two fit. */
+    /** IDs are random, so this creates networks until two sort as required. */
     private static List<String> networksWhoseNamesSortAgainstTheirIds(String prefix, String... options) {
         var name = prefix + "-z";
         var id = createNetwork(name, options);
@@ -161,7 +162,7 @@ class ClusterTrafficTest {
             name = earlier;
             id = next;
         }
-        throw new AssertionError("ids sort as names do");
+        throw new AssertionError("IDs sort in the same order as names");
     }
 
     private static String createNetwork(String name, String... options) {
@@ -235,9 +236,7 @@ class ClusterTrafficTest {
             cluster.join(manager, worker);
             awaitPortsBy("proxy");
             Await.until(
-                    "the port that it lets in is served",
-                    LIMIT,
-                    () -> ask(worker, 8081).startsWith(web.name()));
+                    "the allowed port is served", LIMIT, () -> ask(worker, 8081).startsWith(web.name()));
             assertThat(ask(worker, 8081)).startsWith(web.name()).isNotEqualTo(seesClient(web));
             assertThat(ask(worker, PORT)).contains("timed out");
             assertThat(ask(manager, PORT)).isEqualTo(seesClient(web));
@@ -253,7 +252,7 @@ class ClusterTrafficTest {
 
     private static void awaitPortsBy(String way) {
         Await.until(
-                "node inspect says " + way,
+                "node inspect shows " + way,
                 LIMIT,
                 () -> manager.run("node", "inspect", "--pretty", worker.name())
                         .out()
@@ -310,12 +309,14 @@ class ClusterTrafficTest {
 
         manager.good("swarm", "update", "--data-path-port", "7789");
 
-        Await.until("the name leads to the task", LIMIT, () -> client.ask("web").contains(web.name()));
-        Await.until("the port leads to the task", LIMIT, () -> ask(worker, PORT).equals(seesClient(web)));
+        Await.until(
+                "the name resolves to the task", LIMIT, () -> client.ask("web").contains(web.name()));
+        Await.until(
+                "the port routes to the task", LIMIT, () -> ask(worker, PORT).equals(seesClient(web)));
         assertThat(web.ask("client")).containsExactly(client.name());
     }
 
-    /** With one task, on that machine; {@code more}: its other attributes. */
+    /** A service with one task on the given node. {@code more} holds further attributes. */
     private static String service(String name, Member member, String... more) {
         return """
                   %s:
@@ -330,7 +331,7 @@ class ClusterTrafficTest {
         manager.good("deploy", "--resolve-image", "never", "--timeout", "2m", "-c", file.toString(), "demo");
     }
 
-    /** The name of a service, its addresses, and those of its task. */
+    /** The service's name, its virtual IPs and its task's addresses. */
     private static List<String> places(String service, LabTask task) {
         var places = new ArrayList<>(List.of(service));
         manager.good(
@@ -362,7 +363,7 @@ class ClusterTrafficTest {
         return task.name() + " " + Fabric.OUTSIDE;
     }
 
-    /** What a client outside hears: the container's name and what that sees of the client, or what went wrong. */
+    /** The response to an external client: the container's name and the client address that it sees, or the error. */
     private static String ask(Member member, int port) {
         return outside("printf 'GET /cgi-bin/client HTTP/1.0\\r\\n\\r\\n' | %s nc -w 4 %s %d | tail -n 1"
                 .formatted(
@@ -375,7 +376,7 @@ class ClusterTrafficTest {
         return String.join("\n", cluster.lab().fabric().outside(line));
     }
 
-    /** What a line of shell writes on the machine. */
+    /** Runs a shell command on the host and returns its output. */
     private static String read(Member member, String line) {
         var file = member.host().folder().resolve("read.out");
         member.host().run("{ " + line + "; } > " + file);

@@ -16,13 +16,16 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A cluster without networks between its machines gets them, machine by machine, while its services are asked. */
+/** Upgrades a cluster without multi-node networks one node at a time, while its services are under load. */
 @Tag("cluster")
-@Isolated("three machines need all of this one")
+@Isolated("three nodes need the whole host")
 class ClusterUpgradeTest {
     private static final long SOME = 1_000;
 
-    /** The first hosts manage. Ports and names of a machine are with the daemon until it is upgraded: they are refused while there is none. */
+    /**
+     * The first hosts are the managers. Before the upgrade the daemon itself serves ports and DNS, so requests are
+     * refused while it is down.
+     */
     @ParameterizedTest(name = "{0} managers, in the order {1}")
     @CsvSource({"1, 1 2 3", "3, 2 3 1"})
     void whatAnsweredGoesOnAnsweringAndContainersJoinTheNetworksWithoutARestart(int managers, String order)
@@ -37,7 +40,7 @@ class ClusterUpgradeTest {
                 for (var number : order.split(" ", -1)) {
                     var member = cluster.member(Integer.parseInt(number));
                     assertThat(failed(load.counts(member)))
-                            .as("upgrades of others")
+                            .as("failures during upgrades of other nodes")
                             .isZero();
                     load.pause(member);
                     member.upgrade();
@@ -58,9 +61,9 @@ class ClusterUpgradeTest {
         }
     }
 
-    /** Until it is asked again, and again, and always answers. Whoever asks elsewhere notices nothing of that. */
+    /** Waits until the node serves a series of requests without a failure. Clients of other nodes are unaffected. */
     private static long refusedAtFirst(ClusterLoad load, Member member) {
-        return Await.value(member.name() + " answers as before", LabCluster.LIMIT, () -> {
+        return Await.value(member.name() + " serves requests again", LabCluster.LIMIT, () -> {
             var begun = load.counts(member);
             Await.until("more requests to " + member.name(), LabCluster.LIMIT, () -> {
                 var now = load.counts(member);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What operators do to a whole cluster, on purpose or in need, while its containers run on. */
+/** Tests cluster-wide maintenance and recovery while containers keep running. */
 @Tag("cluster")
 class ClusterUpkeepTest {
     private static final String PASSPHRASE = "correct horse battery staple\n";
@@ -35,7 +35,7 @@ class ClusterUpkeepTest {
         cluster.deployed(cluster.leader(), "demo", ClusterTest.FIVE);
     }
 
-    /** What ran on the machine that was off runs elsewhere; the rest stays as it is, also when every daemon starts anew. */
+    /** The tasks of the powered-off node are rescheduled. All others keep running, even when every daemon restarts. */
     @Test
     void aRootIsRotatedWhileAMachineIsOffAndHoldsOnAllOnceItIsBack() {
         var leader = cluster.leader();
@@ -43,7 +43,7 @@ class ClusterUpkeepTest {
         var old = leader.good("swarm", "ca");
         away.host().powerOff();
         Await.until(
-                "it counts as lost",
+                "the node is down",
                 LabCluster.LIMIT,
                 () -> !cluster.node(leader, away).ready());
         cluster.awaitRunning(leader, "demo", 5);
@@ -51,7 +51,7 @@ class ClusterUpkeepTest {
 
         leader.good("swarm", "ca", "--rotate", "--detach");
         Await.until(
-                "all others have certificates of the new root",
+                "all other nodes have certificates from the new root",
                 LabCluster.LIMIT,
                 () -> needingRotation(leader).equals(List.of(away.name())));
         leader.restartDaemon();
@@ -60,7 +60,7 @@ class ClusterUpkeepTest {
 
         away.powerOn();
         away.awaitDaemon();
-        Await.until("the root is another", LabCluster.LIMIT, () -> {
+        Await.until("the root certificate has changed", LabCluster.LIMIT, () -> {
             var now = leader.run("swarm", "ca");
             return now.code() == 0
                     && !now.out().equals(old)
@@ -112,7 +112,7 @@ class ClusterUpkeepTest {
     private void awaitDisks(String word) {
         cluster.managers()
                 .forEach(manager -> Await.until(
-                        "the disk of " + manager.name() + " says " + word,
+                        "the key file of " + manager.name() + " contains " + word,
                         LabCluster.LIMIT,
                         () -> text(manager, "data/raft/key").contains(word)));
     }
@@ -125,7 +125,7 @@ class ClusterUpkeepTest {
         }
     }
 
-    /** Then two machines join in place of those that were lost, as docs/recovery.md says. */
+    /** Two nodes then join to replace the lost ones, as described in docs/recovery.md. */
     @Test
     void aClusterThatLostTwoOfThreeManagersGoesOnWithOneAndIsMadeWholeAgain() {
         var survivor = cluster.member(3);
@@ -141,7 +141,10 @@ class ClusterUpkeepTest {
         assertKept(before);
     }
 
-    /** The workers find the manager that has the address of one they know. What was deployed after the backup is unknown. */
+    /**
+     * The workers find the restored manager because it has an address that they know. Deploys made after the backup are
+     * lost.
+     */
     @Test
     void aClusterWhoseThreeManagersLostTheirDisksComesBackFromABackupAndItsWorkersKeepTheirContainers() {
         var manager = cluster.member(2);
@@ -191,7 +194,10 @@ class ClusterUpkeepTest {
                 assertThat(now.getOrDefault(host, Set.of())).as(host).containsAll(tasks));
     }
 
-    /** Workers first, the leader last. Two formats of the log live side by side until then, and both builds take deploys. */
+    /**
+     * Upgrades the workers first and the leader last. Until then, builds with two log formats coexist and both accept
+     * deploys.
+     */
     @Test
     void aClusterIsUpgradedMachineByMachineAndNoContainerRestarts() {
         var before = cluster.containers();

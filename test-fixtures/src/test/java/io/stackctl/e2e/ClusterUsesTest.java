@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is done by hand with services whose tasks are on another machine, also while the leader is lost. */
+/** Tests interactive commands on services whose tasks run on another node, including while the leader fails. */
 @Tag("cluster")
 class ClusterUsesTest {
     @RegisterExtension
@@ -41,7 +41,7 @@ class ClusterUsesTest {
     private LabCluster cluster;
     private Member leader;
 
-    /** A manager that does not lead: what it is asked goes on to the one that does. */
+    /** A follower, which forwards requests to the leader. */
     private Member other;
 
     @BeforeEach
@@ -66,7 +66,7 @@ class ClusterUsesTest {
                 .isEqualTo("migrated\n");
     }
 
-    /** Neither manager nor node keeps what the client has not taken yet. */
+    /** Neither the manager nor the node buffers output that the client has not read yet. */
     @Test
     void aSlowClientHoldsUpTheCommandAndNobodysMemory() throws Exception {
         long before = memory();
@@ -75,13 +75,13 @@ class ClusterUsesTest {
                 + " | { head -c 1000000; read -r _ < '%s'; cat; } | wc -c";
         var gate = folder.resolve("gate");
         var process = new ProcessBuilder("/bin/sh", "-c", "mkfifo '" + gate + "'; " + line.formatted(gate)).start();
-        Await.until("the command waits", LabCluster.LIMIT, () -> blocked());
-        assertThat(memory() - before).as("MiB more").isLessThan(100);
+        Await.until("the command is blocked", LabCluster.LIMIT, () -> blocked());
+        assertThat(memory() - before).as("memory growth in MiB").isLessThan(100);
         Files.writeString(gate, "go\n");
         assertThat(process.inputReader().readLine().strip()).isEqualTo("104857600");
     }
 
-    /** In the container dd has written as much as there is room for on the way, and no more for a while. */
+    /** Whether dd in the container has filled all buffers on the path and stopped writing. */
     private boolean blocked() {
         var first = written();
         return first > 0 && first == written() && first == written();
@@ -96,7 +96,7 @@ class ClusterUsesTest {
                 .orElse(0);
     }
 
-    /** Of all daemons, in MiB. */
+    /** The resident memory of all daemons, in MiB. */
     private long memory() {
         return cluster.members().stream()
                 .mapToLong(member -> {
@@ -115,13 +115,13 @@ class ClusterUsesTest {
     void whoeverRunsACommandLearnsThatTheLeaderIsLostAndTheCommandEnds() throws Exception {
         var said = folder.resolve("exec.log");
         var process = other.follow(said, "exec", "demo_web.1", "sh", "-c", "echo begun; exec sleep 4242");
-        Await.until("it runs", LabCluster.LIMIT, () -> read(said).contains("begun"));
+        Await.until("the command runs", LabCluster.LIMIT, () -> read(said).contains("begun"));
         leader.daemon().kill();
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).as(read(said)).isTrue();
         assertThat(process.exitValue()).isNotZero();
         assertThat(read(said).lines().toList()).hasSizeGreaterThan(1);
         Await.until(
-                "the command has ended",
+                "the command has exited",
                 LabCluster.LIMIT,
                 () -> !other.run("exec", "demo_web.1", "ps").out().contains("sleep 4242"));
     }
@@ -130,7 +130,7 @@ class ClusterUsesTest {
     void aMigrationRunsToItsEndWhileTheLeaderIsLost() throws Exception {
         var said = folder.resolve("run.log");
         var process = other.follow(said, "run", "demo_web", "sh", "-c", "echo begun; sleep 15; echo done; exit 7");
-        Await.until("it runs", LabCluster.LIMIT, () -> read(said).contains("begun"));
+        Await.until("the command runs", LabCluster.LIMIT, () -> read(said).contains("begun"));
         leader.daemon().kill();
         assertThat(process.waitFor(120, TimeUnit.SECONDS)).as(read(said)).isTrue();
         assertThat(process.exitValue()).as(read(said)).isEqualTo(7);
@@ -143,7 +143,9 @@ class ClusterUsesTest {
         other.good("deploy", "--canary", "1", "-c", file.toString(), "demo");
         leader.daemon().kill();
         Await.until(
-                "another leads", LabCluster.LIMIT, () -> other.run("ps", "demo").code() == 0);
+                "another manager is the leader",
+                LabCluster.LIMIT,
+                () -> other.run("ps", "demo").code() == 0);
         assertThat(releases()).containsExactlyInAnyOrder("1", "1", "2");
         other.good("promote", "demo");
         assertThat(releases()).containsExactly("2", "2", "2");
@@ -170,7 +172,7 @@ class ClusterUsesTest {
         assertThat(cluster.runningByHost(other, "demo")).containsOnlyKeys("host4", "host5");
     }
 
-    /** One turn comes while nobody leads: its run begins late, and once. */
+    /** One run is due while there is no leader. It starts late, and only once. */
     @Test
     void aScheduledRunIsNeitherLeftOutNorBegunTwice() {
         cluster.deployed(other, "night", """
@@ -190,7 +192,7 @@ class ClusterUsesTest {
 
     private void awaitRuns(int count) {
         Await.until(
-                count + " runs have ended",
+                count + " runs have completed",
                 Duration.ofMinutes(4),
                 () -> other.run("service", "ps", "--format", "{{.CurrentState}}", "night_job")
                                 .out()

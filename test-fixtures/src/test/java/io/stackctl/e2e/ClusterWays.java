@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** A service that is asked in every way from every machine: by its name, by each task's address, and by each machine's port. */
+/**
+ * A service that every node queries over every network path: by service name, by task address and by each node's
+ * published port.
+ */
 final class ClusterWays {
     private static final String STACK = """
             services:
@@ -43,7 +46,7 @@ final class ClusterWays {
         await(asked);
     }
 
-    /** On machines that need not reach each other yet. */
+    /** Deploys without requiring connectivity between the nodes. */
     void place(Member asked) {
         cluster.deployed(
                 asked,
@@ -56,14 +59,14 @@ final class ClusterWays {
                                         .collect(Collectors.joining(" "))));
     }
 
-    /** In all that was said from now on, or in the last seconds, each way led to a task that runs, and to each of them. */
+    /** Waits until, in the recent client output, every path reached a running task and every task was reached. */
     void await(Member asked) {
         var begun = Instant.now();
         var ways = cluster.members().stream()
                 .map(member -> member.host().address() + ":8080")
                 .collect(Collectors.toCollection(TreeSet::new));
         ways.add("web:80");
-        Await.until("each name and port leads to what runs", LabCluster.LIMIT, () -> {
+        Await.until("every name and port routes to running tasks", LabCluster.LIMIT, () -> {
             var running = running();
             var last = Instant.now().minus(LAST);
             var since = last.isAfter(begun) ? last : begun;
@@ -79,7 +82,7 @@ final class ClusterWays {
         });
     }
 
-    /** By the names that containers have inside. */
+    /** The containers' host names. */
     private Set<String> running() {
         return cluster.members().stream()
                 .flatMap(member -> member.host().engine().containers().stream())

@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
- * Measures the control plane alone: whole daemons whose engines do nothing. The tool runs in this process. {@code
- * docs/benchmarks/run-control} starts it; {@code docs/benchmarks.md} tells what came out.
+ * Measures the control plane alone, using complete daemons with no-op engines. The CLI runs in this process. Run it
+ * with {@code docs/benchmarks/run-control}; the results are in {@code docs/benchmarks.md}.
  */
 final class ControlMeasurements {
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -44,7 +44,7 @@ final class ControlMeasurements {
         this.results = results;
     }
 
-    /** Arguments: the file for the results, then which parts; all without. */
+    /** Arguments: the results file, then the parts to run (default: all). */
     public static void main(String[] arguments) throws Exception {
         var measurements = new ControlMeasurements(Path.of(arguments[0]));
         for (var part : arguments.length > 1 ? List.of(arguments).subList(1, arguments.length) : PARTS) {
@@ -76,19 +76,19 @@ final class ControlMeasurements {
         }
     }
 
-    /** From the request to the last task that runs. */
+    /** The time from the request until the last task runs. */
     private static Duration started(IdleCluster cluster, int count) {
         long begin = System.nanoTime();
         cluster.tool("service", "create", "--detach", "--name", "idle", "--replicas", "" + count, "idle:1");
         var all = count + "/" + count;
         Await.until(
-                "all run",
+                "all tasks run",
                 LIMIT,
                 () -> cluster.tool("service", "ls", "--format", "{{.Replicas}}").startsWith(all));
         var time = since(begin);
         cluster.tool("service", "rm", "idle");
         Await.until(
-                "none is left",
+                "no task is left",
                 LIMIT,
                 () -> cluster.tool("node", "ps", "--format", "{{.ID}}").isBlank());
         return time;
@@ -104,7 +104,7 @@ final class ControlMeasurements {
         figures.add("processor time of the agents", "s", cluster.workers().processorTime());
     }
 
-    /** What a manager costs that has very many nodes, of which none does anything. */
+    /** Measures the resource use of a manager with many idle nodes. */
     private void agents() throws Exception {
         try (var cluster = IdleCluster.found(1, 200)) {
             var manager = cluster.managers().getFirst();
@@ -120,7 +120,7 @@ final class ControlMeasurements {
         }
     }
 
-    /** Writes go on while every manager saves 200 MB, and while another one is sent them. */
+    /** Measures writes while every manager saves a 200 MB snapshot, and while a new manager receives one. */
     private void snapshot() throws Exception {
         try (var cluster = IdleCluster.found(3, 1)) {
             write(cluster, 32, WARMING_UP);
@@ -130,7 +130,7 @@ final class ControlMeasurements {
             }
             latencies(cluster, "nothing else", () -> {});
             cluster.tool("swarm", "update", "--autolock=true");
-            // Another unlock key comes with another data key, and a snapshot that is sealed with it.
+            // Rotating the unlock key also rotates the data key, which triggers a snapshot encrypted with it.
             latencies(
                     cluster, "a 200 MB snapshot is taken", () -> cluster.tool("swarm", "unlock-key", "--rotate", "-q"));
             latencies(cluster, "a manager joins and is sent 200 MB", () -> {
@@ -142,14 +142,14 @@ final class ControlMeasurements {
         }
     }
 
-    /** Text that compresses badly, just below the largest config. */
+    /** Poorly compressible text, just below the maximum config size. */
     private static String text(Random random) {
         var bytes = new byte[749_000];
         random.nextBytes(bytes);
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    /** One writer goes on for a while, at least until the event is over. */
+    /** Runs one writer for a fixed time, and at least until the event is over. */
     private void latencies(IdleCluster cluster, String event, Runnable happens) throws Exception {
         var times = new ArrayList<Double>();
         var over = new AtomicBoolean();
@@ -165,7 +165,7 @@ final class ControlMeasurements {
                 client.swarm().update(node, label(1, times.size()));
                 times.add(since(begin).toNanos() / 1e6);
                 if (!other.isAlive() && !over.get()) {
-                    throw new IllegalStateException("it failed: " + event);
+                    throw new IllegalStateException("the event failed: " + event);
                 }
             }
         }
@@ -193,7 +193,7 @@ final class ControlMeasurements {
         }
     }
 
-    /** Each writer changes a label of one of the nodes, again and again; writes a second. */
+    /** Each writer repeatedly changes a node label. Returns writes per second. */
     private static double write(IdleCluster cluster, int writers, Duration time) throws Exception {
         var nodes = cluster.tool("node", "ls", "-q").lines().toList();
         var written = new AtomicLong();

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Where the memory of a daemon goes: what the kernel says of the process, and what the JVM says of its parts. */
+/** Breaks down a daemon's memory, using the kernel's figures for the process and the JVM's native memory tracking. */
 final class DaemonMemory {
     private static final Pattern RESIDENT = Pattern.compile("(VmRSS|RssAnon|RssFile|RssShmem):\\s+(\\d+) kB");
     private static final Pattern PART =

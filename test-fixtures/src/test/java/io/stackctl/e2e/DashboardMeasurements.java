@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.stream.IntStream;
 
 /**
- * Measures the dashboard over a manager and three nodes whose engines do nothing: in a browser, and what it costs the manager. {@code
- * docs/benchmarks/run-dashboard} starts it; {@code docs/benchmarks.md} tells what came out.
+ * Measures the dashboard in a browser, and its cost to the manager, with a manager and three nodes that have no-op
+ * engines. Run it with {@code docs/benchmarks/run-dashboard}; the results are in {@code docs/benchmarks.md}.
  */
 final class DashboardMeasurements {
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -35,7 +35,7 @@ final class DashboardMeasurements {
         this.cluster = cluster;
     }
 
-    /** Arguments: the file for the results. */
+    /** Argument: the results file. */
     public static void main(String[] arguments) throws Exception {
         try (var cluster = IdleCluster.found(1, 3)) {
             var measurements = new DashboardMeasurements(cluster);
@@ -65,7 +65,7 @@ final class DashboardMeasurements {
 
     private DashboardServer serve(ClusterClient client) throws IOException {
         return DashboardServer.start(0, client, InstantSource.system(), _ -> {
-            throw new IllegalStateException("nobody clicks");
+            throw new IllegalStateException("no action is expected");
         });
     }
 
@@ -73,7 +73,10 @@ final class DashboardMeasurements {
         return ClusterClient.connect(new HostAddress.Unix(cluster.socket()));
     }
 
-    /** The script says {@code picture MILLISECONDS}, {@code change} when it waits for the next, and {@code seen TIME} when it is there. */
+    /**
+     * The script prints {@code picture MILLISECONDS} for the first render, {@code change} when it waits for a change,
+     * and {@code seen TIME} when the change appears.
+     */
     private void browser() throws Exception {
         try (var client = connect();
                 var server = serve(client)) {
@@ -105,13 +108,16 @@ final class DashboardMeasurements {
         }
     }
 
-    /** Something that a page shows. */
+    /** Makes a change that the page displays. */
     private void change() {
         changes++;
         cluster.tool("service", "update", "-d", "--image", "idle:1", "--publish-add", 9_000 + changes + ":80", "app0");
     }
 
-    /** A task comes or goes each second, and nobody looks, one user with ten pages, or ten users with one each. */
+    /**
+     * A task is added or removed every second, with no page open, with one user on ten pages, and with ten users on one
+     * page each.
+     */
     private void manager() throws Exception {
         double alone = processor();
         figures.add("1,000 tasks: the manager without a page", "% of a core", alone);

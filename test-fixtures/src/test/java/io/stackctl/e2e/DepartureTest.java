@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that leave, or are removed: nothing of them runs on, and the machine can join anew. */
+/** A node that leaves or is removed stops all of its tasks and can join again. */
 @Tag("e2e")
 class DepartureTest {
     private static final String REMOVED = "This node was removed from its swarm";
@@ -22,17 +22,20 @@ class DepartureTest {
         return new LocalDaemon(root, name);
     }
 
-    /** A manager, and a worker that runs a task. */
+    /** Sets up a manager and a worker that runs a task. */
     private static void together(LocalDaemon manager, LocalDaemon worker) {
         manager.init();
         worker.join(manager, "worker");
         manager.good("service", "create", "--detach", "--mode", "global", "--name", "web", "app:1");
-        Await.until("it runs a task", LIMIT, () -> !worker.engine().containers().isEmpty());
+        Await.until(
+                "the worker runs a task",
+                LIMIT,
+                () -> !worker.engine().containers().isEmpty());
     }
 
     private static void awaitNothing(LocalDaemon worker) {
         Await.until(
-                "it has ended what it ran",
+                "the worker has stopped its tasks",
                 LIMIT,
                 () -> worker.engine().containers().isEmpty());
     }
@@ -74,13 +77,14 @@ class DepartureTest {
             worker.start();
 
             awaitNothing(worker);
-            Await.until("it says so", LIMIT, () -> worker.good("info").contains(REMOVED));
+            Await.until(
+                    "info reports the removal", LIMIT, () -> worker.good("info").contains(REMOVED));
             worker.good("swarm", "leave");
             assertThat(worker.good("info")).contains("Swarm: inactive").doesNotContain("Error");
         }
     }
 
-    /** To lose all managers is no word of theirs. */
+    /** Losing all managers does not mean that the node was removed. */
     @Test
     void aNodeThatFindsNoManagerRunsOn() {
         try (var manager = daemon("m");
@@ -90,8 +94,11 @@ class DepartureTest {
             manager.init();
             worker.stop();
             worker.start();
-            // Whoever listens there now is of another cluster, and cannot speak for this one.
-            Await.until("it is back", LIMIT, () -> worker.good("info").contains("Swarm: active"));
+            // The manager now at that address belongs to another cluster and has no authority over this node.
+            Await.until(
+                    "the worker is active again",
+                    LIMIT,
+                    () -> worker.good("info").contains("Swarm: active"));
             assertThat(worker.engine().containers()).hasSize(1);
         }
     }
@@ -112,7 +119,7 @@ class DepartureTest {
             worker.stop();
             worker.start();
             Await.until(
-                    "it says what holds it up",
+                    "info reports what blocks the cleanup",
                     LIMIT,
                     () -> worker.good("info").contains("cannot reach the Docker Engine at idle"));
             var token = manager.good("swarm", "join-token", "-q", "worker");
@@ -143,7 +150,7 @@ class DepartureTest {
         }
     }
 
-    /** Such as a shell that somebody left there. */
+    /** For example, a shell whose working directory is in the mount. */
     @Test
     void aBusyMountHoldsNobodyUp() throws IOException {
         try (var manager = daemon("m")) {

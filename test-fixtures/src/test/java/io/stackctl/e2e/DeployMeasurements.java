@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures the whole road on an engine of its own: tool, daemon, engine, as users run them. {@code docs/benchmarks/run-deploy}
- * starts it; {@code docs/benchmarks.md} tells what came out.
+ * Measures the CLI, the daemon and a dedicated engine end to end. Run it with {@code docs/benchmarks/run-deploy}; the
+ * results are in {@code docs/benchmarks.md}.
  */
 final class DeployMeasurements {
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -47,7 +47,7 @@ final class DeployMeasurements {
         this.root = root;
     }
 
-    /** Arguments: the file for the results, then which parts; all without. */
+    /** Arguments: the results file, then the parts to run (default: all). */
     public static void main(String[] arguments) throws Exception {
         var parts = arguments.length > 1
                 ? List.of(arguments).subList(1, arguments.length)
@@ -62,7 +62,7 @@ final class DeployMeasurements {
         System.exit(0);
     }
 
-    /** Two of the ways to 50 running replicas take turns, so that a busy moment of the machine meets both of them. */
+    /** Alternates between two methods of starting 50 replicas, so that load on the host affects both. */
     private void replicas(List<String> parts) throws Exception {
         try (var engine = TestEngine.start(EngineOptions.plain())) {
             for (int round = 0; round < (parts.contains("replicas") ? 4 : 0); round++) {
@@ -175,7 +175,7 @@ final class DeployMeasurements {
                 machine.killDaemon();
                 long begin = System.nanoTime();
                 machine.restartDaemon();
-                Await.until("the port answers", LIMIT, DeployMeasurements::answers);
+                Await.until("the port responds", LIMIT, DeployMeasurements::answers);
                 count(
                         round > 0,
                         "kill -9: start of the daemon to a served port",

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What docs/recovery.md says to do when most managers are lost, or all of them. */
+/** Tests the procedures in docs/recovery.md for losing the quorum or all managers. */
 @Tag("cluster")
-@Isolated("five machines need all of this one")
+@Isolated("five nodes need the whole host")
 class DisasterTest {
     private static final String PASSPHRASE = "correct horse battery staple\n";
     private static final String STACK = """
@@ -85,7 +85,7 @@ class DisasterTest {
 
             var before = tasks(survivor, worker);
             lost.host().powerOff();
-            // Its log is all that it has after a restart: nobody tells it which entries were acknowledged.
+            // After a restart the survivor has only its Raft log, and does not know which entries were committed.
             survivor.daemon().kill();
             survivor.startDaemon();
             survivor.awaitDaemon();
@@ -107,7 +107,7 @@ class DisasterTest {
         }
     }
 
-    /** With power come their daemons, and a majority of the cluster that was: the survivor must not be one of its voters. */
+    /** The lost managers boot with a quorum of the old cluster, in which the survivor must no longer vote. */
     @Test
     void managersThatWereGivenUpAndComeBackWithTheirDataTakeNothingFromTheSurvivor() {
         try (var cluster = LabCluster.found(3, 0)) {
@@ -120,12 +120,12 @@ class DisasterTest {
                             .code())
                     .isZero();
 
-            // Out of its reach, or it would tell them that they were given up before they are a majority.
+            // Isolate the survivor, or it would tell them about their removal before they form a quorum.
             cluster.lab().fabric().cut(survivor.host());
             lost.forEach(Member::powerOn);
             lost.forEach(Member::awaitDaemon);
             Await.until(
-                    "they have a leader of their own",
+                    "the old managers have elected a leader",
                     LabCluster.LIMIT,
                     () -> cluster.nodes(lost.getFirst()).values().stream().anyMatch(LabCluster.NodeLine::leads));
             cluster.lab().fabric().heal();
@@ -140,7 +140,7 @@ class DisasterTest {
 
     private static void assertGoesOnAlone(LabCluster cluster, Member survivor) {
         Await.until(
-                "it leads, alone",
+                "the survivor is the leader and the only node",
                 LabCluster.LIMIT,
                 () -> cluster.nodes(survivor).values().stream()
                         .map(LabCluster.NodeLine::leads)
@@ -193,9 +193,9 @@ class DisasterTest {
             worker.good("swarm", "leave", "--force");
             var token = fresh.good("swarm", "join-token", "-q", "worker").strip();
             worker.good("swarm", "join", "--token", token, fresh.address());
-            // The backup knows tasks as running that this machine has to start first.
+            // The backup lists tasks as running that this node has yet to start.
             Await.until(
-                    "the new machine runs its share",
+                    "the new node runs its share of the tasks",
                     LabCluster.LIMIT,
                     () -> !fresh.tasksRunning().isEmpty());
             cluster.awaitRunning(fresh, "demo", 4);

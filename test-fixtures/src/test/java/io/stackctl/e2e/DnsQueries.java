@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 record DnsQueries(LabTask task, String server) {
     static final String EMBEDDED = "127.0.0.11";
 
-    /** Asks the server in the container's resolv.conf. */
+    /** Queries the server in the container's resolv.conf. */
     DnsQueries(LabTask task) {
         this(task, "");
     }

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a Docker Engine 28.5 in a swarm answered: for each path which fields there were, of which types, and whether always. Keys that
- * users choose are told as {@code *}.
+ * The response shapes recorded from Docker Engine 28.5 in swarm mode: for each path, the fields, their types, and
+ * whether they are always present. User-chosen keys appear as {@code *}.
  */
 final class DockerAnswers {
     private static final String TIME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z";
 
-    /** {@code types}: any of them. */
+    /** A field, which may have any of the {@code types}. */
     private record Field(List<String> types, boolean always) {}
 
     private final Map<String, Map<String, Field>> paths = new TreeMap<>();
@@ -37,7 +37,7 @@ final class DockerAnswers {
         }
     }
 
-    /** How an answer, or each object of a list, differs. */
+    /** Lists how a response, or each object of a list response, differs from Docker's. */
     List<String> differences(String path, JsonNode answer) {
         var found = new ArrayList<String>();
         var fields = paths.getOrDefault(path, Map.of());
@@ -60,7 +60,7 @@ final class DockerAnswers {
 
     private static void object(Map<String, Field> fields, String place, JsonNode value, List<String> found) {
         if (fields.keySet().stream().noneMatch(inner -> inner.startsWith(place + "."))) {
-            // It was always empty: who knows what may be in it.
+            // The object was empty in every recording, so its fields are unknown.
             return;
         }
         boolean free = fields.containsKey(place + ".*");
@@ -69,7 +69,7 @@ final class DockerAnswers {
             if (fields.containsKey(inner)) {
                 compare(fields, inner, entry.getValue(), found);
             } else if (!entry.getValue().isEmpty() || !entry.getValue().isObject()) {
-                found.add(inner + ": Docker has none");
+                found.add(inner + ": not in Docker's response");
             }
         }
         fields.forEach((inner, field) -> {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Programs of the distribution that were written for Docker's swarm mode work on a cluster of ours. They are told the version of the API,
- * which they would ask the engine for, and there is none here.
+ * Distribution packages written for swarm mode work against a stackctl cluster. They are given the API version
+ * explicitly, because there is no engine here to negotiate it with.
  */
 @Tag("cluster")
 class DockerClientsTest {
@@ -136,7 +136,7 @@ class DockerClientsTest {
                 .start();
         try (var http = HttpClient.newHttpClient()) {
             Await.until(
-                    "it has found all",
+                    "Prometheus has discovered all targets",
                     LocalDaemon.LIMIT,
                     () -> targets(http, port)
                             .containsAll(List.of(
@@ -149,7 +149,7 @@ class DockerClientsTest {
         }
     }
 
-    /** The labels that it found, each as it stands in the answer. */
+    /** The discovered labels, exactly as they appear in the response. */
     private static List<String> targets(HttpClient http, int port) {
         try {
             var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/targets"))

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Docker's own tool, which knows nothing of us. {@code folder}: where it runs. */
+/** Runs the unmodified Docker CLI in the working directory {@code folder}. */
 record DockerTool(Path socket, Path folder) {
-    /** {@code text}: what it printed, to whom ever. */
+    /** A finished command. {@code text} combines stdout and stderr. */
     record Run(int code, String text) {}
 
     private List<String> command(String... arguments) {
@@ -38,7 +38,7 @@ record DockerTool(Path socket, Path folder) {
         }
     }
 
-    /** What somebody sees who sits at a terminal of 24 lines. {@code line}: as a shell reads it. */
+    /** Runs the shell-quoted arguments on a 24-line terminal and returns the output. */
     String atTerminal(String line) {
         var whole = "stty rows 24 cols 80; exec " + String.join(" ", command()) + " " + line;
         var run = run(List.of("script", "--quiet", "--return", "--command", whole, "/dev/null"));
@@ -46,7 +46,7 @@ record DockerTool(Path socket, Path folder) {
         return run.text();
     }
 
-    /** A command that goes on; what it prints is in the file. */
+    /** Starts a long-running command that writes its output to the file. */
     Process start(Path output, String... arguments) throws IOException {
         return new ProcessBuilder(command(arguments))
                 .directory(folder.toFile())
@@ -55,7 +55,7 @@ record DockerTool(Path socket, Path folder) {
                 .start();
     }
 
-    /** What it prints, when it succeeds. */
+    /** Returns the output of a command that must succeed. */
     String good(String... arguments) {
         var run = run(arguments);
         assertThat(run.code())

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Docker's own tool, which knows nothing of us, works on a cluster of ours. */
+/** The unmodified Docker CLI works against a stackctl cluster. */
 @Tag("e2e")
 class DockerToolTest {
     private static final String STACK = """
@@ -132,7 +132,7 @@ class DockerToolTest {
                 "shop");
         assertThat(diff.code()).as(diff.all()).isZero();
 
-        // The same again is no revision, and what is changed by hand is none either.
+        // Neither an identical deploy nor a manual change creates a revision.
         deploy();
         docker("service", "scale", "--detach", "shop_web=3");
         assertThat(daemon.good("history", "-q", "shop")).isEqualTo("1");
@@ -206,7 +206,7 @@ class DockerToolTest {
                             "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster state.");
             var follower = new DockerTool(folder.resolve("o/run/docker.sock"), folder);
             Await.until(
-                    "the other manager serves",
+                    "the other manager serves requests",
                     LocalDaemon.LIMIT,
                     () -> follower.run("service", "ls").code() == 0);
             follower.good("service", "create", "--detach", "--no-resolve-image", "--name", "web", "a:1");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The walk through swarm mode that docker's own tutorial takes, by docker's own tool, with real containers. */
+/** Follows Docker's swarm mode tutorial with the Docker CLI and real containers. */
 @Tag("e2e")
 class DockerWalkthroughTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -58,7 +58,7 @@ class DockerWalkthroughTest {
                 .contains("dockerworld scaled to 3", "overall progress: 3 out of 3 tasks");
         var updated = good("service update --no-resolve-image --image " + TestImages.IDLE_2 + " dockerworld");
         assertThat(updated).contains("overall progress: 1 out of 3 tasks");
-        // Docker's tool says no more of an update that is completed when it looks again.
+        // The Docker CLI prints nothing more about an update that has completed by its next poll.
         Await.until(
                 "the update is completed",
                 LIMIT,
@@ -74,7 +74,7 @@ class DockerWalkthroughTest {
         assertThat(good("service rollback dockerworld"))
                 .contains(
                         "rollback: rolled back on request", "overall progress: rolling back update: 3 out of 3 tasks");
-        // Docker's tool watches the tasks for as long as an update says, the cluster for as long as a rollback does.
+        // The Docker CLI monitors tasks for the update's period, but the cluster uses the rollback's period.
         Await.until(
                 "the rollback is completed",
                 LIMIT,
@@ -103,7 +103,7 @@ class DockerWalkthroughTest {
         var log = folder.resolve("log");
         var follower = docker.start(log, "service", "logs", "--follow", "--tail", "1", "dockerstack_talker");
         try {
-            Await.until("both tasks talk", LIMIT, () -> {
+            Await.until("both tasks have logged", LIMIT, () -> {
                 var text = read(log);
                 return text.contains("dockerstack_talker.1.")
                         && text.contains("dockerstack_talker.2.")
@@ -119,7 +119,7 @@ class DockerWalkthroughTest {
         assertThat(docker.atTerminal("exec -it " + container + " tty")).contains("/dev/pts/0");
 
         assertThat(good("stack rm --detach=false dockerstack")).contains("Removing service dockerstack_talker");
-        // Docker's tool waits until the tasks have ended; the node removes their containers after that.
+        // The Docker CLI waits until the tasks have stopped; the node removes their containers afterward.
         Await.until(
                 "no container is left",
                 LIMIT,
@@ -127,7 +127,7 @@ class DockerWalkthroughTest {
                         .isEmpty());
     }
 
-    /** What the cluster has no part in goes to the engine as it is, in pieces both ways. */
+    /** Requests that do not concern the cluster are streamed to the engine unchanged, in both directions. */
     @Test
     void anImageIsBuiltSavedRemovedLoadedAndRun() throws IOException {
         var content = new byte[20 << 20];
@@ -164,7 +164,7 @@ class DockerWalkthroughTest {
             }
             good("config create heard page");
             Await.until(
-                    "all hear of the config",
+                    "every client received the config event",
                     LIMIT,
                     () -> followers.stream().allMatch(follower -> follower.heard("\"heard\"")));
         } finally {

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An encrypted network on machines whose kernel has no WireGuard. Where it has, {@code EncryptedTunnelTest} says what happens. */
+/**
+ * Tests an encrypted network on hosts whose kernel lacks WireGuard. {@code EncryptedTunnelTest} covers kernels that
+ * have it.
+ */
 @Tag("cluster")
 class EncryptedClusterTest {
     @Test

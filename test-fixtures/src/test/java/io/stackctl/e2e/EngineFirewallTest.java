@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Engines that let nobody else say what may pass their firewall, as those from Docker 28 on when they keep it in nftables. Older ones do
- * not know that setting: there the rules are taken away from which the daemon's own hangs.
+ * Tests engines whose firewall has no chain for other programs' rules, as with the nftables backend from Docker 28 on.
+ * Older engines lack that setting, so the test removes the jump to DOCKER-USER instead.
  */
 @Tag("cluster")
 class EngineFirewallTest {
@@ -38,7 +38,7 @@ class EngineFirewallTest {
                     """.formatted(TestImages.ECHO));
             for (var member : cluster.members()) {
                 Await.until(
-                        "both tasks answer on " + member.name(),
+                        "both tasks respond via " + member.name(),
                         LabCluster.LIMIT,
                         () -> answers(cluster, member).size() == 2);
             }
@@ -46,7 +46,7 @@ class EngineFirewallTest {
         }
     }
 
-    /** The names of the containers that answer. */
+    /** The names of the containers that respond. */
     private Set<String> answers(LabCluster cluster, Member asked) {
         return IntStream.range(0, 4)
                 .mapToObj(_ -> cluster.lab().fabric().outside("""

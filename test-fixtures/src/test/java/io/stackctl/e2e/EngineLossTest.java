@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The engine goes away and comes back, or the whole machine does. */
+/** Tests restarts of the engine and of the whole host. */
 @Tag("e2e")
 @Order(Integer.MAX_VALUE - 1)
 class EngineLossTest {
@@ -75,7 +75,7 @@ class EngineLossTest {
     void withoutAnEngineAStackWaitsAndSaysForWhat() {
         engine.kill();
         Await.until(
-                "the manager knows",
+                "the manager knows that the engine is down",
                 LIMIT,
                 () -> machine.ask("node", "ls", "--format", "{{.EngineVersion}}")
                         .output()
@@ -138,7 +138,7 @@ class EngineLossTest {
         assertThat(deployed.code()).as(deployed.all()).isZero();
     }
 
-    /** Ids of the containers that run. */
+    /** The IDs of the running containers. */
     private static Set<String> containers() {
         return engine.client().listContainersCmd().exec().stream()
                 .map(Container::getId)

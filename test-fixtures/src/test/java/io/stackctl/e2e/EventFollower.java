@@ -24,7 +24,7 @@ final class EventFollower implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Returns when the stream has begun. */
+    /** Returns once the stream has started. */
     static EventFollower of(Path socket) throws IOException {
         var channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         channel.connect(UnixDomainSocketAddress.of(socket));
@@ -50,13 +50,13 @@ final class EventFollower implements AutoCloseable {
                 }
             }
         } catch (ClosedChannelException closed) {
-            // Whoever made it has heard enough.
+            // The test closed the stream.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Whether an event had the word. */
+    /** Whether any event contained the text. */
     boolean heard(String word) {
         return lines.stream().anyMatch(line -> line.contains(word));
     }

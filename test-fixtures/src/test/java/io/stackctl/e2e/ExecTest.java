@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands in containers, from the user's terminal or pipe to a real engine. */
+/** Runs commands in containers on a real engine, from a terminal or a pipe. */
 @Tag("e2e")
 class ExecTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -99,7 +99,7 @@ class ExecTest {
         var text = "0123456789abcdef".repeat(1 << 16);
         var ended = machine.run(text.getBytes(StandardCharsets.US_ASCII), "exec", "-i", "demo_web", "cat");
         assertThat(ended.code()).as(ended.errors()).isZero();
-        assertThat(ended.output().equals(text)).as("1 MB comes back as it was").isTrue();
+        assertThat(ended.output().equals(text)).as("1 MB is returned unchanged").isTrue();
     }
 
     @Test
@@ -143,9 +143,9 @@ class ExecTest {
     @Test
     void aCommandEndsWithItsClient() throws IOException {
         var running = machine.start("exec", "demo_web.1", "sleep", "4242");
-        Await.until("it runs", LIMIT, () -> runs("sleep 4242"));
+        Await.until("the command runs", LIMIT, () -> runs("sleep 4242"));
         running.process().destroy();
-        Await.until("it has ended", LIMIT, () -> !runs("sleep 4242"));
+        Await.until("the command has exited", LIMIT, () -> !runs("sleep 4242"));
     }
 
     @Test
@@ -212,8 +212,8 @@ class ExecTest {
     void eachUseIsInTheEvents() {
         good("exec", "demo_web.1", "true");
         good("cp", "/etc/hostname", "demo_web.1:/tmp");
-        // The note of a use is written while the command ends.
-        Await.until("both are there", LIMIT, () -> {
+        // The event is recorded asynchronously as the command exits.
+        Await.until("both events are recorded", LIMIT, () -> {
             var events = good("events", "--since", "1h", "--format", "{{.Event}} {{.Name}}");
             return events.contains("exec demo_web.1\n") && events.contains("copy demo_web.1\n");
         });

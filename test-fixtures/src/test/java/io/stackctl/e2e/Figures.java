@@ -13,7 +13,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What was measured: values by name, written as JSON. */
+/** Named measurements, written as JSON. */
 final class Figures {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
@@ -32,7 +32,7 @@ final class Figures {
         System.out.printf("%-60s %10.1f %s%n", name, rounded, unit);
     }
 
-    /** Into the file, beside the figures there that were not measured this time. */
+    /** Writes the figures to the file, keeping existing ones that were not measured in this run. */
     void write(Path file) throws IOException {
         var all = new TreeMap<String, JsonNode>();
         if (Files.exists(file)) {

@@ -25,7 +25,7 @@ class FirstStartTest {
         assertThat(started(web)).isAfter(started(only("db")).plusSeconds(1));
         assertThat(failures()).isEmpty();
 
-        // Of a stack that is up nothing waits: the new web runs while the old migration is all there is.
+        // Dependencies apply only to the first start: the new web task runs without a new migration.
         deployed("one", "three");
         assertThat(only("web").getConfig().getLabels()).containsEntry("mark", "three");
         assertThat(failures()).isEmpty();
@@ -33,7 +33,7 @@ class FirstStartTest {
         assertThat(removed.code()).as(removed.all()).isZero();
     }
 
-    /** Both take a second: a web that did not wait would find no file and fail. */
+    /** Both dependencies take a second, so a web task that did not wait would miss their files and fail. */
     private static void deployed(String job, String mark) throws IOException {
         var file = SHARED.machine().write("ordered.yml", """
                 services:
@@ -74,7 +74,7 @@ class FirstStartTest {
                 .strip();
     }
 
-    /** The service's one container, or the newest of them. */
+    /** The service's newest container. */
     private static InspectContainerResponse only(String service) {
         var client = SHARED.engine().client();
         var id = client.listContainersCmd().withShowAll(true).exec().stream()

@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** An earlier version, built from the history of this repository when a test asks for it. */
+/** An earlier version, built on demand from this repository's history. */
 final class FormerBuild {
     private static final Path PROGRAM = Path.of("former-build").toAbsolutePath();
 
-    /** Knew no networks over several machines: each served names and published ports of its own tasks. */
+    /** A version without multi-node networks, in which each node served DNS and published ports for its own tasks. */
     static final String FORMAT_1 = "57e800e";
 
     private FormerBuild() {}
 
-    /** The folder of the built tree. */
+    /** Returns the directory of the built tree. */
     static Path of(String commit) {
         try {
             var process = new ProcessBuilder(PROGRAM.toString(), commit)
@@ -28,7 +28,7 @@ final class FormerBuild {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while " + commit + " is built", e);
+            throw new IllegalStateException("interrupted while building " + commit, e);
         }
     }
 }

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Managers, each a process with the options of {@code bin/stackd}, and workers, all in one process, on the loopback. No
- * engine does anything, and the managers run no tasks.
+ * A cluster on the loopback interface with no-op engines. Each manager is a process with the options of {@code
+ * bin/stackd} and runs no tasks; all workers share one process.
  */
 final class IdleCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -52,7 +52,7 @@ final class IdleCluster implements AutoCloseable {
             cluster.managers.add(IdleDaemons.start(cluster.folder.resolve("manager" + number), 1, OF_A_DAEMON));
         }
         var sockets = cluster.sockets();
-        sockets.forEach(socket -> Await.until(socket + " answers", LIMIT, () -> listens(socket)));
+        sockets.forEach(socket -> Await.until(socket + " responds", LIMIT, () -> listens(socket)));
         good(sockets.getFirst(), "swarm", "init", "--listen-addr", cluster.address, "--availability", "drain");
         for (int number = 1; number < sockets.size(); number++) {
             cluster.join(sockets.get(number), number < managers ? "manager" : "worker", cluster.address);
@@ -61,15 +61,17 @@ final class IdleCluster implements AutoCloseable {
         return cluster;
     }
 
-    /** Starts one more manager and joins it; returns when its node manages. */
+    /** Starts and joins another manager, and waits until it serves requests. */
     void addManager() {
         var added = IdleDaemons.start(folder.resolve("manager" + managers.size()), 1, OF_A_DAEMON);
         managers.add(added);
         var socket = added.sockets().getFirst();
-        Await.until(socket + " answers", LIMIT, () -> listens(socket));
+        Await.until(socket + " responds", LIMIT, () -> listens(socket));
         join(socket, "manager", address);
         Await.until(
-                "it manages", LIMIT, () -> ToolRun.of(socket, "", "node", "ls").code() == 0);
+                "the new node is a manager",
+                LIMIT,
+                () -> ToolRun.of(socket, "", "node", "ls").code() == 0);
     }
 
     private void join(Path socket, String role, String manager) {
@@ -118,12 +120,12 @@ final class IdleCluster implements AutoCloseable {
         return workers;
     }
 
-    /** Of the manager that founded the cluster, which leads unless something happened. */
+    /** The socket of the first manager, which is normally the leader. */
     Path socket() {
         return managers.getFirst().sockets().getFirst();
     }
 
-    /** What a command said that the first manager was asked. */
+    /** Runs a command against the first manager and returns its output. */
     String tool(String... arguments) {
         return good(socket(), arguments);
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 
-/** One or more whole daemons in a process of their own, whose engines do nothing. */
+/** One or more complete daemons with no-op engines, in a separate process. */
 final class IdleDaemons implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -31,7 +31,7 @@ final class IdleDaemons implements AutoCloseable {
         this.process = process;
     }
 
-    /** {@code options}: of the JVM. */
+    /** {@code options} are JVM options. */
     static IdleDaemons start(Path folder, int count, List<String> options) {
         var command =
                 new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java")));
@@ -73,7 +73,7 @@ final class IdleDaemons implements AutoCloseable {
         return log;
     }
 
-    /** Processor time since its start, in seconds. */
+    /** CPU time since startup, in seconds. */
     double processorTime() {
         return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
     }
@@ -81,14 +81,14 @@ final class IdleDaemons implements AutoCloseable {
     @Override
     public void close() {
         process.destroy();
-        Await.until("the daemons have ended", LIMIT, () -> !process.isAlive());
+        Await.until("the daemons have exited", LIMIT, () -> !process.isAlive());
     }
 
     private static Path socket(Path folder, int number) {
         return folder.resolve("run" + number).resolve("stackctl.sock");
     }
 
-    /** Arguments: the folder, and how many. */
+    /** Arguments: the directory and the number of daemons. */
     public static void main(String[] arguments) throws StoreException, InterruptedException {
         var folder = Path.of(arguments[0]);
         FatalExit fatal = (cause, fault) -> {

@@ -27,19 +27,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * An engine that does nothing, at once: every image is there, and what is started runs until it is stopped. What is
- * measured over it is ours alone.
+ * A no-op engine that responds immediately: every image exists, and containers run until they are stopped. Measurements
+ * with it include only stackctl's own cost.
  */
 final class IdleRuntime implements ContainerRuntime {
     private record Container(String name, String task, SortedMap<String, String> labels, Condition condition) {}
 
-    /** By name, which serves as the id as well. */
+    /** By name, which also serves as the ID. */
     private final Map<String, Container> containers = new ConcurrentHashMap<>();
 
     private final Map<String, NetworkAssignment> networks = new ConcurrentHashMap<>();
     private volatile boolean silent;
 
-    /** As an engine that has stopped, or hangs; what it ran stays. */
+    /** Simulates an engine that has stopped or hangs. Its containers remain. */
     void silent(boolean now) {
         silent = now;
     }
@@ -111,12 +111,12 @@ final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public void unpause(String container) {
-        throw new AssertionError("no container of this engine is ever paused");
+        throw new AssertionError("this engine never pauses containers");
     }
 
     @Override
     public void rename(String container, String name) {
-        throw new AssertionError("no container of this engine is ever renamed");
+        throw new AssertionError("this engine never renames containers");
     }
 
     private void become(String container, Condition condition) {
@@ -160,7 +160,7 @@ final class IdleRuntime implements ContainerRuntime {
                 .toList();
     }
 
-    /** Nothing happens by itself. */
+    /** Emits no events. */
     @Override
     public EventStream events() {
         var closed = new CountDownLatch(1);

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** One machine's daemon and the tool that talks to it, both from the built tree; all its files are in one folder. */
+/** One node's daemon and CLI, both from the built tree. All of its files are in one directory. */
 final class Installation implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Path BIN = Path.of("..", "bin").toAbsolutePath().normalize();
@@ -31,35 +31,37 @@ final class Installation implements AutoCloseable {
     private final String engine;
     private Map<String, String> environment;
     private String address = "127.0.0.1:" + FreePorts.next();
-    /** Machines of one test run share the kernel: two bridges with the same subnet would take each other's packets. */
+    /**
+     * The nodes of a test run share the kernel, so two bridges with the same subnet would receive each other's packets.
+     */
     private final String pool = freePool();
 
     private Process daemon;
 
-    /** Tests that run side by side use it: none of them may take it away from the others. */
+    /** Whether concurrent tests use this daemon, in which case none may kill it. */
     private boolean shared;
 
     private boolean expectsBugs;
     private List<String> options = List.of();
 
-    /** A running daemon that is the one manager of a cluster. */
+    /** Starts a daemon and initializes a single-manager cluster. */
     static Installation founded(Path root, String engine) throws IOException {
         return founded(root, engine, Map.of());
     }
 
-    /** {@code environment}: what the daemon has besides ours. */
+    /** {@code environment} holds additional variables for the daemon. */
     static Installation founded(Path root, String engine, Map<String, String> environment) throws IOException {
         var machine = new Installation(Files.createTempDirectory(root, "machine"), engine, environment);
-        Await.until("the cluster is founded", LIMIT, machine::init);
+        Await.until("the cluster is initialized", LIMIT, machine::init);
         return machine;
     }
 
-    /** A running daemon that belongs to no cluster yet. */
+    /** Starts a daemon that is not part of a cluster. */
     static Installation alone(Path root, String engine) throws IOException {
         return alone(root, engine, Map.of());
     }
 
-    /** {@code environment}: what the daemon has besides ours. */
+    /** {@code environment} holds additional variables for the daemon. */
     static Installation alone(Path root, String engine, Map<String, String> environment) throws IOException {
         var machine = new Installation(Files.createTempDirectory(root, "machine"), engine, environment);
         Await.until("the daemon listens", LIMIT, machine::listens);
@@ -82,18 +84,18 @@ final class Installation implements AutoCloseable {
         return this;
     }
 
-    /** Joins the cluster of another machine. */
+    /** Joins another node's cluster. */
     Ended join(String token, String manager) {
         return ask("swarm", "join", "--token", token, "--listen-addr", address, "--advertise-addr", address, manager);
     }
 
-    /** Gives the machine another address, as far as one machine has any: another port. */
+    /** Changes the node's address. All nodes share one host, so only the port changes. */
     Ended move() {
         address = "127.0.0.1:" + FreePorts.next();
         return ask("swarm", "update", "--listen-addr", address, "--advertise-addr", address);
     }
 
-    /** Where other nodes reach this one, HOST:PORT. */
+    /** The advertised address, as HOST:PORT. */
     String address() {
         return address;
     }
@@ -106,14 +108,14 @@ final class Installation implements AutoCloseable {
         this.daemon = startDaemon();
     }
 
-    /** What a command came to. */
+    /** The result of a command. */
     record Ended(int code, String output, String errors) {
         String all() {
             return "exit code " + code + "\n" + output + errors;
         }
     }
 
-    /** A command under way; its output goes to files, so that it never waits for a reader. */
+    /** A running command. Its output goes to files, so it never blocks on a reader. */
     record Running(Process process, Path output, Path errors) {
         long pid() {
             return process.pid();
@@ -132,17 +134,17 @@ final class Installation implements AutoCloseable {
         return folder.resolve("data");
     }
 
-    /** What the first network of the cluster gets, unless somebody has it. */
+    /** The subnet of the cluster's first network, unless it is in use. */
     String firstSubnet() {
         return pool.replace("/16", "/24");
     }
 
-    /** Where our own tool does. */
+    /** The daemon's address for the stackctl CLI. */
     String host() {
         return "unix://" + folder.resolve("run/stackctl.sock");
     }
 
-    /** Where Docker's own tools reach the cluster. */
+    /** The cluster's Docker API socket. */
     Path dockerSocket() {
         return folder.resolve("run/docker.sock");
     }
@@ -169,7 +171,7 @@ final class Installation implements AutoCloseable {
         return process;
     }
 
-    /** The tool would start a daemon of its own while this one is not up. */
+    /** Checks the socket first, because the CLI would start another daemon while this one is not up. */
     private boolean init() {
         return listens()
                 && ask("swarm", "init", "--listen-addr", address, "--default-addr-pool", pool)
@@ -177,7 +179,7 @@ final class Installation implements AutoCloseable {
                         == 0;
     }
 
-    /** Not one of a test run that was killed either: its bridges are still there. */
+    /** Also avoids the pools of killed test runs, whose bridges still exist. */
     private static String freePool() {
         try {
             var used = NetworkInterface.networkInterfaces()
@@ -201,20 +203,20 @@ final class Installation implements AutoCloseable {
     }
 
     void awaitDaemon() {
-        Await.until("the daemon answers", LIMIT, () -> ask("info").code() == 0);
+        Await.until("the daemon responds", LIMIT, () -> ask("info").code() == 0);
     }
 
-    /** As the kernel does it when memory is short: no goodbye. */
+    /** Kills the daemon without a shutdown, as the OOM killer does. */
     void killDaemon() throws InterruptedException, IOException {
         if (shared) {
             throw new IllegalStateException("other tests use this daemon; kill one of your own");
         }
         daemon.destroyForcibly().waitFor();
-        // What it left would look like a daemon that listens.
+        // A stale socket would look like a listening daemon.
         Files.deleteIfExists(folder.resolve("run/stackctl.sock"));
     }
 
-    /** What a power cut does to a folder in memory. */
+    /** Discards the secrets tmpfs, as a power failure does. */
     void loseMemory() throws IOException, InterruptedException {
         var unmount = new ProcessBuilder(
                         "umount", "--lazy", folder.resolve("run/secrets").toString())
@@ -228,13 +230,13 @@ final class Installation implements AutoCloseable {
         daemon = startDaemon();
     }
 
-    /** {@code other}: what the daemon has besides ours from now on. */
+    /** {@code other} holds the daemon's additional environment variables from now on. */
     void restartDaemon(Map<String, String> other) throws IOException {
         environment = Map.copyOf(other);
         restartDaemon();
     }
 
-    /** A second daemon at the same socket, with data of its own. */
+    /** Runs a second daemon with the same socket but its own data directory. */
     Ended runSecondDaemon() throws IOException {
         return end(begun(new ProcessBuilder(
                 BIN.resolve("stackd").toString(),
@@ -254,12 +256,12 @@ final class Installation implements AutoCloseable {
         return daemon.isAlive();
     }
 
-    /** Runs the tool as users do, in a process of its own. */
+    /** Runs the CLI in a separate process, as users do. */
     Ended run(String... arguments) {
         return run(new byte[0], arguments);
     }
 
-    /** The same in this process, which costs the daemons under test much less of their processors. */
+    /** Runs the CLI in this process, which leaves much more CPU for the daemons under test. */
     Ended ask(String... arguments) {
         return ask(new byte[0], arguments);
     }
@@ -269,7 +271,7 @@ final class Installation implements AutoCloseable {
         return new Ended(run.code(), run.out(), run.err());
     }
 
-    /** {@code variables}: what the tool has besides ours. */
+    /** {@code variables} holds additional environment variables for the CLI. */
     Ended runWith(Map<String, String> variables, String... arguments) {
         try {
             var tool = tool(arguments);
@@ -292,12 +294,12 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    /** Starts the tool. */
+    /** Starts the CLI. */
     Running start(String... arguments) throws IOException {
         return begun(tool(arguments));
     }
 
-    /** The words of its command line. */
+    /** The full command line. */
     List<String> command(String... arguments) {
         return tool(arguments).command();
     }
@@ -327,7 +329,7 @@ final class Installation implements AutoCloseable {
         try {
             if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new AssertionError("a command did not end:\n" + running.errorsSoFar());
+                throw new AssertionError("a command timed out:\n" + running.errorsSoFar());
             }
         } catch (InterruptedException e) {
             process.destroyForcibly();
@@ -336,12 +338,12 @@ final class Installation implements AutoCloseable {
         return new Ended(process.exitValue(), Files.readString(running.output()), running.errorsSoFar());
     }
 
-    /** Runs the tool as somebody who sits at a terminal of that size; both outputs are one there. */
+    /** Runs the CLI on a terminal of the given size, which merges stdout and stderr. */
     Ended runAtTerminal(int rows, int columns, String... arguments) {
         return runBeside("true", rows, columns, arguments);
     }
 
-    /** {@code meanwhile}: a line of shell that runs beside it at the same terminal. */
+    /** {@code meanwhile} is a shell command that runs concurrently on the same terminal. */
     Ended runBeside(String meanwhile, int rows, int columns, String... arguments) {
         try {
             var line = "stty rows %d cols %d; { %s; } & exec %s"
@@ -364,7 +366,7 @@ final class Installation implements AutoCloseable {
         }
         ask("swarm", "leave", "--force");
         daemon.destroy();
-        Await.until("the daemon has ended", LIMIT, () -> !daemon.isAlive());
+        Await.until("the daemon has exited", LIMIT, () -> !daemon.isAlive());
         if (!expectsBugs) {
             ContainedBugs.assertNoneIn(daemonLog());
         }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** A cluster on the hosts of a lab: the first few are managers, the others workers. */
 final class LabCluster implements AutoCloseable {
-    /** For all that a machine of two cores does with five engines and daemons at once. */
+    /** Long enough for five engines and daemons on a two-core host. */
     static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Lab lab;
@@ -57,7 +57,10 @@ final class LabCluster implements AutoCloseable {
         this.members = lab.hosts().stream().map(Member::new).toList();
     }
 
-    /** Hosts 1 to {@code managers} manage, the rest works; all are ready. */
+    /**
+     * Creates a cluster with managers on hosts 1 to {@code managers} and workers on the rest, and waits until all are
+     * ready.
+     */
     static LabCluster found(int managers, int workers) {
         return found(Lab.start(managers + workers), managers);
     }
@@ -66,7 +69,7 @@ final class LabCluster implements AutoCloseable {
         return found(new LabCluster(lab, managers));
     }
 
-    /** Of an earlier version, whose tree that is. */
+    /** Creates a cluster that runs the earlier version built in {@code tree}. */
     static LabCluster found(Lab lab, int managers, Path tree) {
         var cluster = new LabCluster(lab, managers);
         cluster.members.forEach(member -> member.install(tree));
@@ -90,7 +93,7 @@ final class LabCluster implements AutoCloseable {
         }
     }
 
-    /** A manager says where it is reached; a worker leaves that to the managers to see. */
+    /** A manager advertises its address; a worker lets the managers detect it. */
     void join(Member manager, Member newcomer) {
         boolean manages = newcomer.host().number() <= managers;
         var role = manages ? "manager" : "worker";
@@ -108,7 +111,7 @@ final class LabCluster implements AutoCloseable {
         return lab;
     }
 
-    /** {@code number}: the host's, from 1. */
+    /** Returns the member with that host number, starting at 1. */
     Member member(int number) {
         return members.get(number - 1);
     }
@@ -125,10 +128,10 @@ final class LabCluster implements AutoCloseable {
         return members.subList(managers, members.size());
     }
 
-    /** The manager that leads, as the managers say that can be asked. */
+    /** The leader, according to the reachable managers. */
     Member leader() {
         return Await.value(
-                "somebody leads",
+                "a leader is elected",
                 LIMIT,
                 () -> managers().stream().flatMap(this::led).findFirst());
     }
@@ -139,12 +142,12 @@ final class LabCluster implements AutoCloseable {
                 .flatMap(line -> members.stream().filter(member -> member.name().equals(line.name())));
     }
 
-    /** Managers but that one. */
+    /** All managers except the given one. */
     List<Member> managersBut(Member member) {
         return managers().stream().filter(other -> other != member).toList();
     }
 
-    /** {@code node ls} as one member sees it, by host name; empty when it does not answer. */
+    /** The {@code node ls} output of one member, by host name; empty if it does not respond. */
     Map<String, NodeLine> nodes(Member asked) {
         var lines = new TreeMap<String, NodeLine>();
         if (!asked.daemonRuns()) {
@@ -162,7 +165,7 @@ final class LabCluster implements AutoCloseable {
         return lines;
     }
 
-    /** What one member says of another; fails when it does not answer. */
+    /** One member's {@code node ls} line for another; fails if it does not respond. */
     NodeLine node(Member asked, Member member) {
         return nodes(asked).values().stream()
                 .filter(line -> line.name().equals(member.name()))
@@ -170,7 +173,7 @@ final class LabCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** {@code ps} of a stack as one member sees it; empty when it does not answer. */
+    /** The {@code ps} output of one member for a stack; empty if it does not respond. */
     List<TaskLine> tasks(Member asked, String stack) {
         var run = asked.run(
                 "ps",
@@ -191,7 +194,7 @@ final class LabCluster implements AutoCloseable {
         return new TaskLine(cells[0], cells[1], cells[2], cells[3], cells[4], cells[5]);
     }
 
-    /** Tasks that are wanted and run, by the host they run on, as a manager says. */
+    /** The tasks whose desired and current states are running, by host, according to a manager. */
     Map<String, List<String>> runningByHost(Member asked, String stack) {
         var byHost = new TreeMap<String, List<String>>();
         tasks(asked, stack).stream()
@@ -201,7 +204,7 @@ final class LabCluster implements AutoCloseable {
         return byHost;
     }
 
-    /** The tasks whose containers run, by host, as the engines say. */
+    /** The tasks with running containers, by host, according to the engines. */
     Map<String, Set<String>> containers() {
         var byHost = new TreeMap<String, Set<String>>();
         members.stream()
@@ -210,9 +213,9 @@ final class LabCluster implements AutoCloseable {
         return byHost;
     }
 
-    /** Until the engines run exactly the tasks that the managers want, each once. */
+    /** Waits until the engines run exactly the desired tasks, each once. */
     void awaitTruth(Member asked) {
-        Await.until("the engines run what is wanted, and nothing else", LIMIT, () -> {
+        Await.until("the engines run exactly the desired tasks", LIMIT, () -> {
             var said = new TreeMap<String, Set<String>>();
             containers().keySet().forEach(host -> said.put(host, new TreeSet<>()));
             stacks(asked)
@@ -238,7 +241,7 @@ final class LabCluster implements AutoCloseable {
         assertThat(run.code()).as(run.all()).isZero();
     }
 
-    /** Until that many tasks of the stack run, and no other is wanted. */
+    /** Waits until the stack has exactly that many desired tasks and all of them run. */
     void awaitRunning(Member asked, String stack, int count) {
         Await.until(count + " tasks of " + stack + " run", LIMIT, () -> {
             var wanted = tasks(asked, stack).stream().filter(TaskLine::wanted).toList();
@@ -246,7 +249,7 @@ final class LabCluster implements AutoCloseable {
         });
     }
 
-    /** Until every node is ready, and all managers vote. */
+    /** Waits until every node is ready and all managers are voters. */
     void awaitWhole() {
         var leader = leader();
         Await.until("all nodes are ready: " + nodes(leader), LIMIT, () -> {
@@ -262,7 +265,7 @@ final class LabCluster implements AutoCloseable {
         });
     }
 
-    /** Whatever a test did to it, it is whole again, and empty. */
+    /** Repairs whatever a test broke and removes all stacks. */
     void restore() {
         lab.fabric().heal();
         for (var member : members) {
@@ -291,7 +294,7 @@ final class LabCluster implements AutoCloseable {
                 () -> members.stream().allMatch(member -> member.tasksRunning().isEmpty()));
     }
 
-    /** Copies the daemons' logs, which go with the lab, to {@code target/lab}. */
+    /** Copies the daemons' logs to {@code target/lab}, because they are deleted with the lab. */
     void keepLogs(String why) {
         var folder = Path.of("target", "lab", why);
         try {

@@ -5,12 +5,12 @@ import io.stackctl.fixtures.engine.TestImages;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A container of {@link TestImages#ECHO} on a host of a lab, from which a test asks others. */
+/** A {@link TestImages#ECHO} container on a lab host, from which a test sends requests. */
 record LabTask(Member member, String container) {
-    /** Stands for an answer that was refused or did not come. */
+    /** Represents a refused or timed-out request. */
     static final String NOBODY = "nobody";
 
-    /** The task of that service which runs there. */
+    /** The service's task on that member. */
     static LabTask of(Member member, String service) {
         return member.host().engine().containers().stream()
                 .filter(container -> container.getLabels().containsValue(service))
@@ -19,17 +19,20 @@ record LabTask(Member member, String container) {
                 .orElseThrow(() -> new AssertionError("no task of " + service + " runs on " + member.name()));
     }
 
-    /** What it answers with. */
+    /** The name that the container responds with. */
     String name() {
         return container.substring(0, 12);
     }
 
-    /** One for each of its networks. */
+    /** One address per network. */
     List<String> addresses() {
         return run("ip -o -4 address show scope global | sed 's,.* inet \\([0-9.]*\\)/.*,\\1,'");
     }
 
-    /** Who answers at each of these, HOST or HOST:PORT, in any order: all are asked at once, for silence takes its time. */
+    /**
+     * Returns the name of the container that responds at each HOST or HOST:PORT, in any order. The requests are
+     * concurrent because timeouts are slow.
+     */
     List<String> ask(List<String> places) {
         return run(places.stream()
                 .map(place -> "{ timeout 4 wget -qO- http://%s/ || echo %s; } 2>/dev/null &".formatted(place, NOBODY))
@@ -40,7 +43,7 @@ record LabTask(Member member, String container) {
         return ask(List.of(places));
     }
 
-    /** What lines of shell write in it. */
+    /** Runs a shell script in the container and returns its output. */
     List<String> run(String lines) {
         var engine = member.host().engine().address();
         return Commands.output(

@@ -11,24 +11,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A client of {@link LoadProgram} at work, wherever it runs, seen through its folder. */
+/** A running {@link LoadProgram} client, controlled and observed through its directory. */
 record Load(Path folder) {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    /** Of each kind, as a rule. */
+    /** The default number of threads per request kind. */
     static final int THREADS = 2;
 
-    /** Over TCP, with a connection for each request and with many on one. */
+    /** TCP, with one connection per request and with persistent connections. */
     static final List<String> STREAMS = List.of("new", "kept");
 
-    /** The same over UDP, with a socket each and all from one, beside {@link #STREAMS}. */
+    /** {@link #STREAMS} plus UDP, with one socket per request and with a shared socket. */
     static final List<String> ALL = List.of("new", "kept", "datagram", "flow");
 
     /**
-     * What came of it so far.
+     * The results so far.
      *
-     * @param failures when, which kind, why
-     * @param slow answered, and not at once
+     * @param failures the time, request kind and reason of each failure
+     * @param slow the requests that succeeded after a delay
      */
     record Counts(long good, long failed, List<String> failures, List<String> slow) {
         static final Counts NONE = new Counts(0, 0, List.of(), List.of());
@@ -48,7 +48,7 @@ record Load(Path folder) {
         }
     }
 
-    /** On this machine. */
+    /** Starts a client on this host. */
     static Load at(Path root, int port) throws IOException {
         var load = in(root);
         var process = new ProcessBuilder(
@@ -60,7 +60,7 @@ record Load(Path folder) {
         return load;
     }
 
-    /** Beside the hosts of a lab. */
+    /** Starts a client in a lab, outside its hosts. */
     static Load outside(Fabric fabric, Path root, String host, int port, List<String> kinds) throws IOException {
         var load = in(root);
         var program = LoadProgram.path().toString();
@@ -68,12 +68,12 @@ record Load(Path folder) {
         return load;
     }
 
-    /** One that somebody else starts, with {@link #command} and {@link #mounts}. */
+    /** Prepares a client that the caller starts with {@link #command} and {@link #mounts}. */
     static Load in(Path root) throws IOException {
         return new Load(Files.createTempDirectory(root, "load"));
     }
 
-    /** For a container of any image. */
+    /** The client's command, which works in any image. */
     static List<String> command(String host, int port) {
         return command(host, port, STREAMS);
     }
@@ -88,33 +88,36 @@ record Load(Path folder) {
         return command;
     }
 
-    /** Each as source:target. */
+    /** The mounts, each as source:target. */
     List<String> mounts() {
         return List.of(LoadProgram.mount(), folder + ":/counts");
     }
 
-    /** Lets it ask, and waits until requests are answered. All servers are up. */
+    /** Starts sending requests and waits for the first response. All servers must be up. */
     void begin() throws IOException {
         begin(THREADS);
     }
 
-    /** {@code threads}: that ask, of each kind. */
+    /** {@code threads} is the number of threads per request kind. */
     void begin(int threads) throws IOException {
         Files.move(Files.writeString(folder.resolve("threads"), Integer.toString(threads)), folder.resolve("begin"));
-        Await.until("answers to the load in " + folder, LIMIT, () -> counts().good() > 0);
+        Await.until("the load in " + folder + " gets responses", LIMIT, () -> counts().good() > 0);
     }
 
-    /** Until {@link #resume} it has no connections and asks for nothing. */
+    /** Closes all connections and sends no requests until {@link #resume}. */
     void pause() throws IOException {
         Files.writeString(folder.resolve("pause"), "");
-        Await.until("the pause of the load in " + folder, LIMIT, () -> says("resting=1"));
+        Await.until("the load in " + folder + " is paused", LIMIT, () -> says("resting=1"));
     }
 
-    /** Goes on, and waits until requests are answered. */
+    /** Resumes and waits for the next response. */
     void resume() throws IOException {
         var before = counts().good();
         Files.delete(folder.resolve("pause"));
-        Await.until("answers to the load in " + folder, LIMIT, () -> says("resting=0") && counts().good() > before);
+        Await.until(
+                "the load in " + folder + " gets responses",
+                LIMIT,
+                () -> says("resting=0") && counts().good() > before);
     }
 
     private boolean says(String line) {
@@ -125,10 +128,10 @@ record Load(Path folder) {
         Files.writeString(folder.resolve("stop"), "");
     }
 
-    /** Ends it, and says what came of it. */
+    /** Stops the client and returns its totals. */
     Counts end() throws IOException {
         stop();
-        Await.until("the end of the load in " + folder, LIMIT, () -> Files.exists(folder.resolve("ended")));
+        Await.until("the load in " + folder + " has stopped", LIMIT, () -> Files.exists(folder.resolve("ended")));
         return counts();
     }
 

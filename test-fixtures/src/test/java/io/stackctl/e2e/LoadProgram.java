@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/** The native server and client of {@code src/main/c/load.c}, compiled when a test asks for them. */
+/** The native server and client in {@code src/main/c/load.c}, compiled on demand. */
 final class LoadProgram {
     private static final Path SOURCE = Path.of("src/main/c/load.c").toAbsolutePath();
     private static final Path PROGRAM = Path.of("target/load").toAbsolutePath();
 
-    /** Where it is in a container that has {@link #mount}. */
+    /** The program's path in a container that has {@link #mount}. */
     static final String INSIDE = "/bin/load";
 
     private LoadProgram() {}
@@ -34,7 +34,7 @@ final class LoadProgram {
         }
     }
 
-    /** For a container of any image. */
+    /** The mount that provides the program in any image. */
     static String mount() {
         return path() + ":" + INSIDE + ":ro";
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A stack under load, from outside through its published port and from a container of its own through the service's name,
- * while it is updated, taken back and scaled.
+ * A stack that is updated, rolled back and scaled under load, from outside through its published port and from one of
+ * its containers by service name.
  */
 final class LoadStack {
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -23,9 +23,9 @@ final class LoadStack {
     private int image;
 
     /**
-     * What is asked, and how much of it there is.
+     * The parameters of the service under load.
      *
-     * @param images that answer alike; updates take them in turn
+     * @param images images that respond identically; updates alternate between them
      */
     record Shape(int port, int replicas, int parallelism, List<String> images) {
         Shape {
@@ -33,7 +33,7 @@ final class LoadStack {
         }
     }
 
-    /** How an update goes about it; the way back takes the other one. */
+    /** The update order. Rollbacks use the opposite order. */
     enum Order {
         STOP_FIRST("stop-first"),
         START_FIRST("start-first");
@@ -54,7 +54,7 @@ final class LoadStack {
         }
     }
 
-    /** Deploys it, and begins to ask. */
+    /** Deploys the stack and starts the load. */
     LoadStack(Installation machine, Path root, String name, Shape shape) throws IOException {
         this.machine = machine;
         this.name = name;
@@ -79,7 +79,7 @@ final class LoadStack {
         var service = name + "_web";
         require(machine.run("service", "scale", service + "=" + to));
         Await.until(
-                "no more tasks",
+                "the service has the new replica count",
                 LIMIT,
                 () -> machine.run("service", "ls", "--format", "{{.Name}} {{.Replicas}}")
                         .output()
@@ -90,7 +90,7 @@ final class LoadStack {
         return outside.counts().good() + inside.counts().good();
     }
 
-    /** Of both clients; the stack goes. */
+    /** Removes the stack and returns the totals of both clients. */
     Load.Counts end() throws IOException {
         var counts = outside.end().plus(inside.end());
         require(machine.run("rm", name));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No request is lost while a service changes; {@code docs/benchmarks/run-updates} asks for longer. */
+/** No request fails while a service changes. {@code docs/benchmarks/run-updates} runs a longer version. */
 @Tag("e2e")
 class LoadTest {
     private static final int REQUESTS = 1_000;
@@ -32,7 +32,9 @@ class LoadTest {
         stack.scale(1);
         stack.scale(2);
         var counts = stack.end();
-        assertThat(counts.failures()).as("failed of %s", counts.good()).isEmpty();
+        assertThat(counts.failures())
+                .as("failures beside %s successful requests", counts.good())
+                .isEmpty();
         assertThat(counts.good()).isGreaterThan(REQUESTS);
     }
 }

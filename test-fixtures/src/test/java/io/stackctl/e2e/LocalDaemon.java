@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** A whole daemon in this process, with an engine that does nothing: it stops and comes back at once. */
+/** A complete daemon in this process with a no-op engine. It stops and restarts quickly. */
 final class LocalDaemon implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -51,7 +51,7 @@ final class LocalDaemon implements AutoCloseable {
         start();
     }
 
-    /** One that lets Docker's tools in by a port of this machine. */
+    /** A daemon that serves the Docker API on a local TCP port. */
     static LocalDaemon withPort(Path root, String name, int port) {
         var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         return new LocalDaemon(root, name, Optional.of(new DockerApiAddress(listen, List.of("manager.example"))));
@@ -90,7 +90,7 @@ final class LocalDaemon implements AutoCloseable {
         return engine;
     }
 
-    /** For callers on this machine. */
+    /** The daemon's local socket address. */
     String host() {
         return "unix://" + socket();
     }
@@ -99,12 +99,12 @@ final class LocalDaemon implements AutoCloseable {
         return address;
     }
 
-    /** Where metrics and health are asked for. */
+    /** The URI of a metrics or health endpoint. */
     URI metrics(String path) {
         return URI.create("http://" + metrics + path);
     }
 
-    /** Another port, as far as one machine has other addresses; the daemon is still to be told. */
+    /** Picks a new address, which on a single host is a new port. The caller must still tell the daemon. */
     String movedAddress() {
         address = "127.0.0.1:" + FreePorts.next();
         return address;
@@ -122,7 +122,7 @@ final class LocalDaemon implements AutoCloseable {
         return ToolRun.of(socket(), "", arguments);
     }
 
-    /** A command that is waited for; {@code err} has what it has told so far. */
+    /** Starts a command asynchronously. {@code err} receives its stderr as it is written. */
     CompletableFuture<ToolRun> begin(ByteArrayOutputStream err, String... arguments) {
         return ToolRun.begun(socket(), err, arguments);
     }
@@ -131,7 +131,7 @@ final class LocalDaemon implements AutoCloseable {
         return ToolRun.of(socket(), input, arguments);
     }
 
-    /** What the tool prints, when it succeeds. */
+    /** Returns the output of a command that must succeed. */
     String good(String... arguments) {
         var run = ask(arguments);
         assertThat(run.code())
@@ -164,7 +164,7 @@ final class LocalDaemon implements AutoCloseable {
         return good("info", "-f", "{{.Swarm.NodeID}}");
     }
 
-    /** Until {@code node ls} says so of each, in the order of their ids. */
+    /** Waits until the sorted {@code node ls} output equals the given lines. */
     void awaitNodes(String format, String... wanted) {
         Await.until(
                 String.join(", ", wanted),

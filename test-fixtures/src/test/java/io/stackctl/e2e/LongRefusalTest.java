@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A refusal with more reasons than gRPC takes beside an answer, unless it is told to. */
+/** Tests an error with more details than gRPC's default metadata limit allows. */
 class LongRefusalTest {
     private static final int SERVICES = 150;
 

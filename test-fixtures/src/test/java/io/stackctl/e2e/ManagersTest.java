@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three managers, each a daemon of its own on this machine. They have no engine: deciding needs none. */
+/** Three manager daemons on this host. They have no engine, which the control plane does not need. */
 @Tag("cluster")
 class ManagersTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -49,7 +49,7 @@ class ManagersTest {
 
             demote(first, id(third));
             Await.until(
-                    "the third is a worker",
+                    "the third node is a worker",
                     LIMIT,
                     () -> third.ask("node", "ls").errors().contains("This node is not a swarm manager."));
             awaitManagers(second, 1, 1);
@@ -61,7 +61,7 @@ class ManagersTest {
         }
     }
 
-    /** The one that follows, then the one that led. */
+    /** Moves the follower first, then the leader. */
     @Test
     void managersMoveToOtherAddresses() throws Exception {
         var engine = "unix://" + root.resolve("no-engine.sock");
@@ -77,14 +77,14 @@ class ManagersTest {
                 awaitManagers(second, 1, 1);
                 create(first, "after-" + moving.address().replace(':', '-'));
                 Await.until(
-                        "the others know where it is",
+                        "the other managers know the new address",
                         LIMIT,
                         () -> second.ask("node", "inspect", id(moving)).output().contains(moving.address()));
-                // One that no longer knows any manager has to be told: swarm update --manager-addr.
-                Await.until("the worker knows where it is", LIMIT, () -> knows(worker, moving.address()));
+                // A worker that knows no current manager address would need swarm update --manager-addr.
+                Await.until("the worker knows the new address", LIMIT, () -> knows(worker, moving.address()));
             }
             Await.until(
-                    "the worker finds them",
+                    "the worker reaches the managers",
                     LIMIT,
                     () -> first.ask("node", "inspect", id(worker)).output().contains("\"ready\""));
         }
@@ -127,7 +127,7 @@ class ManagersTest {
     }
 
     static void awaitManagers(Installation asked, int leaders, int reachable) {
-        Await.until(leaders + " leads, " + reachable + " are reachable", LIMIT, () -> {
+        Await.until(leaders + " leader and " + reachable + " reachable managers", LIMIT, () -> {
             List<String> status = asked.ask("node", "ls", "--format", "{{.ManagerStatus}}")
                     .output()
                     .lines()

@@ -40,8 +40,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What one manager does for the sessions of very many nodes when one task of very many, all on one network, is replaced by another.
- * The nodes have no engines: each takes what it is told, and says at once that it follows.
+ * Measures one manager's work for many node sessions when one of many tasks on a single network is replaced. The nodes
+ * have no engines: each acknowledges its assignments immediately.
  */
 final class ManySessions {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -51,7 +51,7 @@ final class ManySessions {
 
     private ManySessions() {}
 
-    /** Twice as many nodes with twice as many tasks: what one change costs may double, and no more. */
+    /** Doubling the nodes and tasks should at most double the cost of one change. */
     static void measure(Figures figures) throws Exception {
         for (int nodes : List.of(NODES / 4, NODES / 2, NODES)) {
             measure(figures, nodes);
@@ -78,7 +78,9 @@ final class ManySessions {
                 .mapToObj(index -> new Session(channel, store.state(), LargeCluster.nodeId(index)))
                 .toList();
         Await.until(
-                "all nodes have their pictures", LIMIT, () -> sessions.stream().allMatch(session -> session.told > 0));
+                "all nodes have their desired state",
+                LIMIT,
+                () -> sessions.stream().allMatch(session -> session.told > 0));
         for (int change = 0; change <= 2 * CHANGES; change++) {
             sessions.forEach(Session::forget);
             double began = processorTime();
@@ -106,22 +108,22 @@ final class ManySessions {
         manager.close();
     }
 
-    /** When the last one was told something. */
+    /** The time at which the last node received an update. */
     private static long last(List<Session> sessions) {
         return sessions.stream().mapToLong(session -> session.told).max().orElseThrow();
     }
 
     private static void awaitAll(List<Session> sessions, Revision revision) {
         Await.until(
-                "all nodes follow revision " + revision,
+                "all nodes have applied revision " + revision,
                 LIMIT,
                 () -> sessions.stream().allMatch(session -> session.follows.compareTo(revision) >= 0));
     }
 
-    /** Since which revision another task serves in the place of the first one. */
+    /** The revision since which the replacement task is serving. */
     private static Revision replaced(MemoryStore store, int replica) {
         return Await.value(
-                "another task serves",
+                "a replacement task is serving",
                 LIMIT,
                 () -> store.state()
                         .tasks()
@@ -135,12 +137,12 @@ final class ManySessions {
                         .findFirst());
     }
 
-    /** Of this process, in seconds. */
+    /** The CPU time of this process, in seconds. */
     private static double processorTime() {
         return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
     }
 
-    /** The node's end: what it is told to run runs, and what it is told to stop has stopped. */
+    /** The node's side of a session. It immediately reports every task as being in its desired state. */
     private static final class Session implements StreamObserver<ManagerMessage> {
         private final StreamObserver<AgentMessage> manager;
         private long reports;
@@ -195,7 +197,7 @@ final class ManySessions {
             if (!message.hasAssignments()) {
                 return;
             }
-            // Within one process nothing is written to a wire.
+            // The in-process transport does not serialize messages, so do it here.
             bytes.addAndGet(message.toByteArray().length);
             var assignments = message.getAssignments();
             if (!assignments.getComplete() && assignments.getTasksCount() > 0) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A host of a lab with the daemon of the built tree. */
+/** A lab host that runs the daemon of the built tree. */
 final class Member {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path STACKD =
@@ -49,12 +49,12 @@ final class Member {
         return host.name();
     }
 
-    /** Where the other nodes reach it. */
+    /** The advertised address. */
     String address() {
         return host.address() + ":2377";
     }
 
-    /** Where the tool reaches its daemon. */
+    /** The daemon's socket for the CLI. */
     Path socket() {
         return socket;
     }
@@ -73,7 +73,7 @@ final class Member {
 
     void startDaemon() {
         try {
-            // What a killed one left would look like a daemon that listens.
+            // A killed daemon's socket would look like a listening daemon.
             Files.deleteIfExists(socket);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -90,7 +90,7 @@ final class Member {
         daemon = Optional.of(host.start(command, build, log()));
     }
 
-    /** Starts the daemon again with what an operator added to its command line. */
+    /** Restarts the daemon with additional command-line options. */
     void restartDaemonWith(String... more) {
         options = List.of(more);
         daemon().stop();
@@ -98,7 +98,7 @@ final class Member {
         awaitDaemon();
     }
 
-    /** Stops the daemon as a supervisor does, and starts another build of it, which the machine has from now on. */
+    /** Stops the daemon as a supervisor does and starts another build, which the host keeps from then on. */
     void upgrade(Map<String, String> other) {
         daemon().stop();
         build = Map.copyOf(other);
@@ -106,12 +106,12 @@ final class Member {
         awaitDaemon();
     }
 
-    /** The machine has an earlier version from now on; its daemon does not run yet. */
+    /** Installs an earlier version without starting its daemon. */
     void install(Path tree) {
         program = tree.resolve("bin/stackd");
     }
 
-    /** Replaces an earlier version by this one, as a package does. */
+    /** Replaces an earlier version with this one, as a package upgrade does. */
     void upgrade() {
         program = STACKD;
         upgrade(Map.of());
@@ -122,7 +122,7 @@ final class Member {
         startDaemon();
     }
 
-    /** It comes back with an empty disk, but for images and volumes: of a cluster it knows nothing. */
+    /** Reboots the host without its cluster data. Images and volumes remain. */
     void comeBackWithoutData() {
         host.powerOff();
         OwnedFolder.delete(host.folder().resolve("data"));
@@ -131,21 +131,21 @@ final class Member {
         awaitDaemon();
     }
 
-    /** What the engine still has of the node that this machine was before it lost its data belongs to nobody any more. */
+    /** Removes the containers and networks orphaned by the node's data loss. */
     void prune() {
         host.engine().client().pruneCmd(PruneType.CONTAINERS).exec();
         host.engine().client().pruneCmd(PruneType.NETWORKS).exec();
     }
 
     void awaitDaemon() {
-        Await.until("the daemon of " + name() + " answers", LIMIT, this::listens);
+        Await.until("the daemon of " + name() + " responds", LIMIT, this::listens);
     }
 
     boolean listens() {
         return Files.exists(socket) && run("version").code() == 0;
     }
 
-    /** The whole machine comes back, as one does that starts engine and daemon at boot. */
+    /** Boots the host and starts its engine and daemon. */
     void powerOn() {
         host.powerOn();
         host.engine().start();
@@ -160,7 +160,7 @@ final class Member {
         return ToolRun.of(socket, input, arguments);
     }
 
-    /** The tool in a process of its own, for a command that goes on; what it writes is in the file. */
+    /** Starts a long-running CLI command in a separate process that writes its output to the file. */
     Process follow(Path output, String... arguments) {
         var command = new ArrayList<>(List.of(STACKCTL.toString(), "--host", "unix://" + socket));
         command.addAll(List.of(arguments));
@@ -174,7 +174,7 @@ final class Member {
         }
     }
 
-    /** Its output; fails when the command does. */
+    /** Returns the output of a command that must succeed. */
     String good(String... arguments) {
         var run = run(arguments);
         assertThat(run.code())
@@ -191,7 +191,7 @@ final class Member {
         }
     }
 
-    /** Tasks whose containers run on this host's engine, by id. */
+    /** The IDs of the tasks whose containers run on this host's engine. */
     Set<String> tasksRunning() {
         return host.engine().containers().stream()
                 .filter(container -> container.getLabels().containsKey(TASK))

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Places in a cluster, and what became of them while a node was away; the daemons are whole, and in this process. */
+/** Tests cluster membership, including changes made while a node is offline. The daemons run in this process. */
 @Tag("e2e")
 class MembershipTest {
     @TempDir
@@ -51,7 +51,7 @@ class MembershipTest {
             first.good("node", "demote", id);
             away.start();
             Await.until(
-                    "it is a worker",
+                    "the node is a worker",
                     LIMIT,
                     () -> away.ask("node", "ls").err().startsWith("This node is not a swarm manager."));
             first.good("node", "promote", id);
@@ -62,7 +62,7 @@ class MembershipTest {
             first.good("node", "promote", id);
             away.start();
             awaitManagers(first, "Leader", "Reachable", "Reachable");
-            // Its vote counts: with another one gone, the two that are left decide.
+            // Its vote counts: with another manager stopped, the remaining two have a quorum.
             second.stop();
             first.good("node", "update", "--label-add", "still=deciding", id);
             second.start();
@@ -84,7 +84,7 @@ class MembershipTest {
             var err = new ByteArrayOutputStream();
             var asked = first.begin(err, "node", "inspect", "self", "--format", "{{.ID}}");
             Await.until(
-                    "it is told",
+                    "the CLI reports the missing quorum",
                     LIMIT,
                     () -> err.toString(StandardCharsets.UTF_8)
                             .contains("only 1 of 3 managers are responding. No response from "));
@@ -124,7 +124,7 @@ class MembershipTest {
             assertThat(away.tell(next + "\n", "swarm", "unlock").err()).contains("invalid key provided");
             assertThat(away.tell(old + "\n", "swarm", "unlock").code()).isZero();
             Await.until(
-                    "it has the new lock and one key",
+                    "the key file has only the new key",
                     LIMIT,
                     () -> !keys(away).equals(before) && keys(away).lines().count() == 3);
             away.stop();
@@ -135,7 +135,7 @@ class MembershipTest {
     }
 
     private static void awaitLocked(LocalDaemon daemon) {
-        Await.until("its disk is locked", LIMIT, () -> keys(daemon).contains("locked yes"));
+        Await.until("the key file is locked", LIMIT, () -> keys(daemon).contains("locked yes"));
     }
 
     private static String keys(LocalDaemon daemon) {
@@ -146,7 +146,7 @@ class MembershipTest {
         }
     }
 
-    /** As docker's guide for a lost majority has it, on a machine that has moved. */
+    /** Follows Docker's guide to recovering from a lost quorum, on a node whose address has changed. */
     @Test
     void theManagerThatIsLeftGoesOnAtTheAddressThatItsOperatorNames() {
         try (var first = daemon("m1");
@@ -171,7 +171,7 @@ class MembershipTest {
         try (var manager = daemon("m")) {
             manager.init("--autolock");
             manager.good("service", "create", "--detach", "--name", "web", "app:1");
-            Await.until("it runs a task", LIMIT, () -> running(manager).size() == 1);
+            Await.until("the manager runs a task", LIMIT, () -> running(manager).size() == 1);
             manager.stop();
             manager.start();
             assertThat(manager.good("info")).contains("Swarm: locked");
@@ -181,7 +181,7 @@ class MembershipTest {
         }
     }
 
-    /** Over a root of the user's own, which can make a certificate that has ended. */
+    /** Uses a custom root CA, so that the test can issue an expired certificate. */
     @Test
     void aWorkerWhoseCertificateHasEndedJoinsAgainAndKeepsItsContainers() throws Exception {
         var trust = Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE);
@@ -198,7 +198,7 @@ class MembershipTest {
             assertThat(manager.good("swarm", "ca")).isEqualTo(trust.root().strip());
             worker.join(manager, "worker");
             manager.good("service", "create", "--detach", "--mode", "global", "--name", "web", "app:1");
-            Await.until("it runs a task", LIMIT, () -> running(worker).size() == 1);
+            Await.until("the worker runs a task", LIMIT, () -> running(worker).size() == 1);
             var id = worker.id();
             var containers = running(worker);
 
@@ -246,9 +246,9 @@ class MembershipTest {
             awaitManagers(manager, "Leader", "Reachable");
             int signed = authority.signed();
             assertThat(signed).isGreaterThanOrEqualTo(2);
-            // A key that lay in clear is replaced, and its certificate with it.
+            // A key that was stored unencrypted is replaced, along with its certificate.
             manager.good("swarm", "update", "--autolock");
-            Await.until("both have others", LIMIT, () -> authority.signed() >= signed + 2);
+            Await.until("both managers have new certificates", LIMIT, () -> authority.signed() >= signed + 2);
             manager.awaitNodes("{{.Status}}", "Ready", "Ready");
         }
     }
@@ -276,7 +276,10 @@ class MembershipTest {
         }
     }
 
-    /** With few nodes it may be over before the tool takes its next step: the certificate of before opens nothing by then. */
+    /**
+     * With few nodes the rotation may finish before the CLI's next request, when the old certificate is no longer
+     * valid.
+     */
     @Test
     void aContextGoesOnAlsoWhenTheRotationIsOverAtOnce() {
         try (var manager = daemon("m")) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Prometheus and supervisors are told. */
+/** Tests the metrics and health endpoints. */
 @Tag("e2e")
 class MetricsTest {
     @TempDir
@@ -51,7 +51,7 @@ class MetricsTest {
             try {
                 return ask(node, path).body().equals(answer);
             } catch (UncheckedIOException notYet) {
-                // The port is opened on the side, and may not be there yet.
+                // The port is opened asynchronously and may not be listening yet.
                 return false;
             }
         });
@@ -89,7 +89,7 @@ class MetricsTest {
 
             manager.good("service", "rm", "app", "stuck");
             Await.until(
-                    "what is removed leaves no label",
+                    "removed services leave no metric labels",
                     LIMIT,
                     () -> metrics(manager).noneMatch(line -> line.contains("service=\"")));
         }

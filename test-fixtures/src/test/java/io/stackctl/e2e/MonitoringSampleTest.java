@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The stack in {@code samples/monitoring} watches the cluster that it runs on, with the distribution's Prometheus in its image. */
+/**
+ * The stack in {@code samples/monitoring} monitors the cluster that it runs on. The image contains the distribution's
+ * Prometheus.
+ */
 @Tag("cluster")
 class MonitoringSampleTest {
     private static final Path SAMPLE = Path.of("..", "samples", "monitoring");
@@ -37,16 +40,16 @@ class MonitoringSampleTest {
             member.restartDaemonWith("--metrics-addr", "0.0.0.0:9323");
             var address = member.host().engine().address();
             make(address, PROMETHEUS, Commands.path("prometheus", "prometheus"));
-            // Something that listens where Grafana does.
+            // A stand-in that listens on Grafana's port.
             make(address, GRAFANA, Commands.path("busybox", "busybox-static"), "httpd", "-f", "-p", "3000");
         }
-        // Where a machine has it, and the sample looks for it.
+        // The sample expects the socket at its default path.
         manager.host()
                 .run("mkdir /run/stackctl && mount --bind '" + manager.socket().getParent() + "' /run/stackctl");
         cluster.awaitWhole();
     }
 
-    /** An image of a program of this machine, with what it needs from here. */
+    /** Builds an image from a program of this host and its libraries. */
     private static void make(String engine, String image, String program, String... arguments) {
         var entry = Stream.concat(Stream.of(program), Stream.of(arguments)).collect(Collectors.joining("\", \""));
         var lines = """
@@ -61,7 +64,7 @@ class MonitoringSampleTest {
         cluster.close();
     }
 
-    /** The sample's files where the manager finds them. {@code for: 2m} and the like take no time here. */
+    /** Copies the sample's files to the manager and deploys them, with durations such as {@code for: 2m} shortened. */
     private void deploy() throws IOException {
         try (var files = Files.list(SAMPLE)) {
             for (var file : files.toList()) {
@@ -107,7 +110,7 @@ class MonitoringSampleTest {
 
         manager.good(
                 "service", "create", "-d", "--constraint", "node.labels.none==1", "--name", "stuck", TestImages.IDLE);
-        Await.until("it tells of the service", LabCluster.LIMIT, () -> {
+        Await.until("an alert fires for the service", LabCluster.LIMIT, () -> {
             var alerts = ask("alerts");
             return alerts.contains("\"alertname\":\"ServiceShortOfTasks\"")
                     && alerts.contains("\"service\":\"stuck\"")

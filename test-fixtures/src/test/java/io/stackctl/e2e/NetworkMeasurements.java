@@ -4,20 +4,21 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Measures the network over several machines: what the ways to a task cost, how soon all nodes know a new one, and what very many
- * services and nodes cost. {@code docs/benchmarks/run-network} starts it; {@code docs/benchmarks.md} tells what came out.
+ * Measures multi-node networking: the cost of each network path to a task, how soon all nodes learn of a new task, and
+ * the cost of many services and nodes. Run it with {@code docs/benchmarks/run-network}; the results are in {@code
+ * docs/benchmarks.md}.
  */
 final class NetworkMeasurements {
     private static final List<String> PARTS = List.of("tables", "sessions", "ways", "news");
 
     private NetworkMeasurements() {}
 
-    /** Arguments: the file for the results, then which parts; all without. */
+    /** Arguments: the results file, then the parts to run (default: all). */
     public static void main(String[] arguments) throws Exception {
         var file = Path.of(arguments[0]);
         var parts = arguments.length > 1 ? List.of(arguments).subList(1, arguments.length) : PARTS;
         if (!PARTS.containsAll(parts)) {
-            throw new IllegalArgumentException("the parts are " + PARTS + ", and not " + parts);
+            throw new IllegalArgumentException("expected parts from " + PARTS + ", but got " + parts);
         }
         var figures = new Figures();
         if (parts.contains("tables")) {

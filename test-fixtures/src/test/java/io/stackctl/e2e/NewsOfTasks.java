@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** How long after a task is healthy the last node sends clients of its published port to it. */
+/** Measures the time from a task becoming healthy until the last node routes its published port to it. */
 final class NewsOfTasks {
-    /** A daemon that has just started runs each line for the first time, and takes twice as long. */
+    /** Warm-up rounds: a freshly started daemon runs cold code and takes twice as long. */
     private static final int ROUNDS_BEFORE = 8;
 
     private static final int ROUNDS = 15;
@@ -70,7 +70,7 @@ final class NewsOfTasks {
         cluster.member(1).good("service", "scale", "--detach", "demo_web=" + tasks);
     }
 
-    /** When the last node had that many tasks in its table. */
+    /** The time at which the last node had that many tasks in its nftables table. */
     private static Instant awaited(List<WatchedTable> tables, int tasks) {
         return tables.stream()
                 .map(table -> Await.value(
@@ -89,7 +89,7 @@ final class NewsOfTasks {
         return all;
     }
 
-    /** When the engine's first look at it that went well was over. */
+    /** The time at which the container's first successful health check finished. */
     private Instant healthy(String container) {
         var state = Objects.requireNonNull(containers().get(container))
                 .engine()

@@ -31,8 +31,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 
 /**
- * What one node of five does to have 1,000 services of 10 tasks in its kernel, its resolver and on its disk: all of them at once, as its daemon does
- * on a new machine, and then one task in the place of another. In a process and a network of its own, without an engine.
+ * Measures how long one of five nodes takes to apply 1,000 services of 10 tasks to its kernel, DNS server and disk:
+ * first all at once, as on a new node, then one task replacement. It runs in its own process and network namespace,
+ * without an engine.
  */
 final class NodeTables {
     private static final int SERVICES = 1000;
@@ -41,7 +42,7 @@ final class NodeTables {
     private static final int NODES = 5;
     private static final int ROUNDS = 3;
     private static final int CHANGES = 30;
-    /** Of what the kernel says after a process's name: its own time, and that of those that it waited for. */
+    /** The index, after the process name in /proc/PID/stat, of the CPU times of the process and its reaped children. */
     private static final int USER_TIME = 11;
 
     private static final long TICK = 10_000_000;
@@ -67,12 +68,12 @@ final class NodeTables {
                         .start();
                 var times = process.inputReader().lines().map(Long::parseLong).toList();
                 if (process.waitFor() != 0 || times.size() != 2 * (1 + CHANGES)) {
-                    throw new IllegalStateException("the node's process failed; its words stand above");
+                    throw new IllegalStateException("the node's process failed; see its output above");
                 }
                 var name = "1,000 services on %d network%s".formatted(networks, networks == 1 ? "" : "s");
                 figures.add(name + ", a node from nothing", Duration.ofNanos(times.getFirst()));
                 figures.add(name + ", a node from nothing, processor time", Duration.ofNanos(times.get(1)));
-                // The first half is a daemon that has just started.
+                // The first half is warm-up.
                 for (int change = 1 + CHANGES / 2; change <= CHANGES; change++) {
                     figures.add(name + ", one task changed", Duration.ofNanos(times.get(2 * change)));
                     figures.add(
@@ -82,14 +83,14 @@ final class NodeTables {
         }
     }
 
-    /** Of this process and those that it calls, which other work of the machine does not change much. */
+    /** The CPU time of this process and its children, which other load on the host barely affects. */
     private static long processorTime() throws IOException {
         long time = ticks("self");
         for (var child : ProcessHandle.current().children().toList()) {
             try {
                 time += ticks(Long.toString(child.pid()));
             } catch (IOException ended) {
-                // Its time is this process's by now.
+                // The child's time is now included in this process's.
             }
         }
         return time * TICK;
@@ -106,7 +107,10 @@ final class NodeTables {
         return ticks;
     }
 
-    /** All that a node does before it confirms a revision; as its agent does, both at once. */
+    /**
+     * Does everything that a node does before it acknowledges a revision. Like the agent, it runs both steps
+     * concurrently.
+     */
     private static void follow(NodeNetwork network, LocalState disk, NodePicture picture) throws Exception {
         long used = processorTime();
         long begin = System.nanoTime();
@@ -121,7 +125,7 @@ final class NodeTables {
         System.out.println(processorTime() - used);
     }
 
-    /** Prints what each picture took, and its processor time, in nanoseconds. */
+    /** Prints the wall time and CPU time of applying each desired node state, in nanoseconds. */
     public static void main(String[] arguments) throws Exception {
         int networks = Integer.parseInt(arguments[0]);
         var cluster = new LargeCluster(NODES, networks, SERVICES / networks, TASKS, PUBLISHING);
@@ -158,7 +162,7 @@ final class NodeTables {
         System.exit(0);
     }
 
-    /** As the engine does. */
+    /** Creates the bridges as the engine would. */
     private static void makeBridges(Pictures pictures, int networks) throws IOException {
         var lines = new ArrayList<String>();
         for (int i = 0; i < networks; i++) {

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** What operators get wrong between machines is found, and told with the name of the machine. */
+/** Network misconfigurations between nodes are detected and reported with the affected node's name. */
 @Tag("cluster")
-@Isolated("five machines need all of this one")
+@Isolated("five nodes need the whole host")
 class NodeWaysTest {
     @RegisterExtension
     private static final SharedLab LAB = new SharedLab();
@@ -42,18 +42,18 @@ class NodeWaysTest {
     @Tag("e2e")
     void aDataPortThatOneMachineForgotToOpenIsNamedWithTheMachine() {
         Await.until(
-                "packets pass between all machines",
+                "packets pass between all nodes",
                 LabCluster.LIMIT,
                 () -> doctor().contains("packets, including large ones, pass on all 20 network paths"));
 
         cluster.lab().fabric().closeUdp(cluster.member(4).host(), ClusterSettings.DATA_PATH_PORT);
 
-        // An earlier test may have given a machine another address.
+        // An earlier test may have changed a node's address.
         var others = IntStream.of(1, 2, 3, 5)
                 .mapToObj(number -> cluster.member(number).host().address())
                 .collect(Collectors.joining(", "));
-        // One look may miss a machine that is slow to answer.
-        Await.until("all ways to it are named", LabCluster.LIMIT, () -> {
+        // A single check may miss a node that responds slowly.
+        Await.until("all network paths to the node are reported", LabCluster.LIMIT, () -> {
             var found = doctor();
             return found.contains("packets from host1, host2, host3, host5 to UDP port 4789 of host4 do not arrive")
                     && found.contains("open the port on host4 to " + others);
@@ -69,7 +69,10 @@ class NodeWaysTest {
                 .contains("com.docker.network.driver.mtu: \"1350\"");
     }
 
-    /** A kernel drops TCP segments whose checksums are wrong. The lab's cards write none, so a rule drops them. */
+    /**
+     * The kernel drops TCP segments with bad checksums. The lab's interfaces produce none, so a rule drops the segments
+     * instead.
+     */
     @Test
     void tcpThatIsLostInTheTunnelWhileDatagramsPassIsToldOfTheMachinesCard() {
         var host = cluster.member(5).host();
@@ -84,7 +87,7 @@ class NodeWaysTest {
                 END
                 """);
         try {
-            Await.until("all ways of it are named", LabCluster.LIMIT, () -> {
+            Await.until("all network paths of the node are reported", LabCluster.LIMIT, () -> {
                 var found = doctor();
                 return found.contains("UDP works between host5 and host1, host2, host3, host4, but TCP does not")
                         && found.contains("try this on host5: ethtool -K DEVICE tx-checksum-ip-generic off");
@@ -94,7 +97,7 @@ class NodeWaysTest {
         }
     }
 
-    /** Programs that keep a machine's network as their own files say do that to interfaces of others. */
+    /** Network management daemons can delete interfaces that are not in their own configuration. */
     @Test
     void whatLeadsToOtherMachinesComesBackWhenSomethingTakesItAway() {
         var member = cluster.member(2);
@@ -102,7 +105,7 @@ class NodeWaysTest {
         var log = member.host().folder().resolve("taken.log");
         var thief = member.host().start(List.of("/bin/sh", "-c", line), Map.of(), log);
         Await.until(
-                "the daemon puts it back",
+                "the daemon restores the interface",
                 LabCluster.LIMIT,
                 () -> said(member.log()).contains("another program changed the overlay network interfaces"));
         thief.kill();
@@ -113,7 +116,7 @@ class NodeWaysTest {
                 () -> doctor().contains("packets, including large ones, pass on all 20 network paths"));
     }
 
-    /** The kernel lets nobody change a table that another process owns. */
+    /** The kernel rejects changes to a table that another process owns. */
     @Test
     void aNodeWhoseRulesCannotFollowIsNamedAndHoldsUpNoDeploy() {
         var manager = cluster.member(1);
@@ -128,7 +131,7 @@ class NodeWaysTest {
         var _ = stalled.host().start(List.of("/bin/sh", "-c", lines), Map.of(), release.resolveSibling("owner.log"));
         try {
             Await.until(
-                    "its table is taken",
+                    "another process owns the node's table",
                     LabCluster.LIMIT,
                     () -> said(stalled.log()).contains("cannot restore the nftables table"));
 
@@ -150,7 +153,7 @@ class NodeWaysTest {
             stalled.host().run(": > " + release + "; rm " + release);
         }
         Await.until(
-                "it has caught up",
+                "the node is back in sync",
                 LabCluster.LIMIT,
                 () -> !manager.run("node", "ls").all().contains("out of sync"));
     }

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The engine's own swarm mode, driven by docker's command: the yardstick on the same engine. */
+/** Swarm mode on the same engine, driven by the Docker CLI, as the baseline for comparisons. */
 final class Peer implements AutoCloseable {
-    /** For any one command; a rolling update of ten replicas takes half a minute. */
+    /** The limit per command. A rolling update of ten replicas takes half a minute. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final TestEngine engine;
@@ -24,7 +24,7 @@ final class Peer implements AutoCloseable {
         docker("swarm", "init", "--advertise-addr", "127.0.0.1");
     }
 
-    /** Its output; fails when the command does. */
+    /** Returns the output of a command that must succeed. */
     String docker(String... arguments) throws IOException {
         var command = new ArrayList<>(List.of("docker", "-H", engine.host()));
         command.addAll(List.of(arguments));
@@ -35,7 +35,7 @@ final class Peer implements AutoCloseable {
         try {
             if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new IllegalStateException("the peer did not end within %d s: %s\n%s"
+                throw new IllegalStateException("docker timed out after %d s: %s\n%s"
                         .formatted(LIMIT.toSeconds(), String.join(" ", command), Files.readString(output)));
             }
         } catch (InterruptedException e) {
@@ -43,16 +43,16 @@ final class Peer implements AutoCloseable {
         }
         var said = Files.readString(output);
         if (process.exitValue() != 0) {
-            throw new IllegalStateException("the peer refused, with exit code %d: %s\n%s"
+            throw new IllegalStateException("docker exited with code %d: %s\n%s"
                     .formatted(process.exitValue(), String.join(" ", command), said));
         }
         return said;
     }
 
-    /** Until the containers of what was removed are gone. */
+    /** Waits until the containers of removed services are gone. */
     void awaitNothing() {
         Await.until(
-                "the peer's containers are gone",
+                "the swarm's containers are gone",
                 LIMIT,
                 () -> engine.client()
                         .listContainersCmd()
@@ -61,13 +61,13 @@ final class Peer implements AutoCloseable {
                         .isEmpty());
     }
 
-    /** Ends the swarm with all that is in it; nothing has to be removed before, which the peer refuses now and then. */
+    /** Leaves the swarm, which removes everything in it. Removing objects first would occasionally be refused. */
     @Override
     public void close() throws IOException {
         docker("swarm", "leave", "--force");
-        // They go by themselves, and until then the engine refuses to remove them.
+        // The networks are removed asynchronously, and the engine refuses to remove them explicitly.
         Await.until(
-                "the peer's networks are gone",
+                "the swarm's networks are gone",
                 LIMIT,
                 () -> engine.client().listNetworksCmd().exec().stream()
                         .noneMatch(network -> "swarm".equals(network.getScope())));

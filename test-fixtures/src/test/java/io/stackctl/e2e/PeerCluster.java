@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The engines' own swarm mode on hosts of the same lab, driven by docker's command: the yardstick. */
+/** Swarm mode on lab hosts, driven by the Docker CLI, as the baseline for comparisons. */
 final class PeerCluster implements AutoCloseable {
     private static final Duration LIMIT = LabCluster.LIMIT;
     private static final int MANAGERS = 3;
@@ -27,7 +27,7 @@ final class PeerCluster implements AutoCloseable {
     }
 
     static void measure(Figures figures) throws Exception {
-        // Swarm mode and live-restore exclude each other.
+        // Swarm mode is incompatible with live-restore.
         try (var cluster = new PeerCluster(Lab.start(MANAGERS + 2, List.of()), figures)) {
             cluster.found();
             for (int round = 0; round < ROUNDS; round++) {
@@ -65,7 +65,7 @@ final class PeerCluster implements AutoCloseable {
 
     private void awaitReady() {
         Await.until(
-                "the peer's nodes are ready",
+                "the swarm's nodes are ready",
                 LIMIT,
                 () -> ready(host(1)) == lab.hosts().size());
     }
@@ -101,11 +101,11 @@ final class PeerCluster implements AutoCloseable {
                 "--constraint",
                 "node.labels.pool==a",
                 TestImages.IDLE);
-        Await.until("the peer's tasks run", LIMIT, () -> containers(host(5)) == TASKS);
+        Await.until("the swarm's tasks run", LIMIT, () -> containers(host(5)) == TASKS);
         docker(host(1), "node", "update", "--label-add", "pool=a", "host4");
         long begin = System.nanoTime();
         loss.of(host(5));
-        Await.until("the peer's tasks run elsewhere", LIMIT, () -> containers(host(4)) == TASKS);
+        Await.until("the swarm's tasks run elsewhere", LIMIT, () -> containers(host(4)) == TASKS);
         figures.add("peer, " + name + ": five tasks run elsewhere", Duration.ofNanos(System.nanoTime() - begin));
         docker(host(1), "service", "rm", service);
         docker(host(1), "node", "update", "--label-rm", "pool", "host4");
@@ -116,7 +116,7 @@ final class PeerCluster implements AutoCloseable {
             host(5).engine().awaitAnswer();
         }
         awaitReady();
-        Await.until("the peer's tasks are gone", LIMIT, () -> containers(host(4)) + containers(host(5)) == 0);
+        Await.until("the swarm's tasks are gone", LIMIT, () -> containers(host(4)) + containers(host(5)) == 0);
     }
 
     private static int containers(Host host) {
@@ -132,7 +132,7 @@ final class PeerCluster implements AutoCloseable {
                 .orElseThrow();
         leader.engine().kill();
         long begin = System.nanoTime();
-        Await.until("the peer accepts a write", LIMIT, () -> {
+        Await.until("the swarm accepts a write", LIMIT, () -> {
             try {
                 docker(other, "network", "create", "--driver", "overlay", "election-" + round);
                 return true;

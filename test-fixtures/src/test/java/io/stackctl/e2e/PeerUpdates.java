@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The same of swarm mode on the same engine. Its load balancers need IPVS: where the kernel has none, a service is reached
- * by its tasks' addresses (dnsrr), or by a port of the node, which then has one task.
+ * Measures updates in swarm mode on the same engine. Its load balancers need IPVS, which the kernel may lack, so a
+ * service is reached by task address (dnsrr) or through a host port with a single task.
  */
 final class PeerUpdates {
     private static final int PORT = 18_733;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Images that only a login brings, from a registry as people run it. */
+/** Tests images that require registry credentials, against a real registry. */
 @Tag("e2e")
 class PrivateRegistryTest {
     private static final String PASSWORD = UUID.randomUUID().toString();
@@ -93,7 +93,7 @@ class PrivateRegistryTest {
                 .output();
     }
 
-    /** A folder as docker login leaves it. */
+    /** A configuration directory as written by {@code docker login}. */
     private static Path login() throws IOException {
         return registry.logIn(folder.resolve("docker"));
     }

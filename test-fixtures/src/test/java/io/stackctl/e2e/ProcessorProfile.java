@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Who uses the machine's processors from now on: some daemons, Java's compilers in them, and all others. */
+/**
+ * Attributes the host's CPU time since construction to the given daemons, their JIT compilers, and all other processes.
+ */
 final class ProcessorProfile {
     private static final double MILLIS_PER_TICK = 10;
 
-    /** Of what the kernel says after a process's name: its own time, then that of the programs that it has waited for. */
+    /** The index, after the process name in /proc/PID/stat, of the CPU times of the process and its reaped children. */
     private static final int OWN_TIME = 11;
 
     private final List<Long> daemons;
@@ -24,12 +26,12 @@ final class ProcessorProfile {
         this.begin = read();
     }
 
-    /** What was used until now. */
+    /** Records the CPU time used so far. */
     void into(Figures figures, String name) {
         into(figures, name, 1);
     }
 
-    /** The same for each of so many things that were done meanwhile. */
+    /** Records the CPU time per operation, given the number of operations performed. */
     void into(Figures figures, String name, double things) {
         var end = read();
         double each = MILLIS_PER_TICK / things;
@@ -45,7 +47,7 @@ final class ProcessorProfile {
 
     private Ticks read() {
         try {
-            // A word, then user, nice, system, idle, waiting for disks, and two kinds of interrupts.
+            // The fields are a label, user, nice, system, idle, iowait, irq and softirq.
             var machine = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
             long idle = sum(machine, 4, 2);
             long own = 0;
@@ -69,7 +71,7 @@ final class ProcessorProfile {
                     var stat = Files.readString(thread.resolve("stat"));
                     ticks += stat.contains(" CompilerThre") ? ticks(stat, 2) : 0;
                 } catch (IOException ended) {
-                    // Compilers stay.
+                    // The thread exited, so it was not a compiler thread.
                 }
             }
         }

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What users are promised of changes: the truth, the whole stack or nothing, just what was reviewed, one at a time. */
+/**
+ * Tests the guarantees of a deploy: accurate results, all-or-nothing changes, exactly the reviewed plan, and one change
+ * at a time.
+ */
 @Tag("e2e")
 @Order(Integer.MAX_VALUE)
 class PromisesTest {
@@ -36,7 +39,7 @@ class PromisesTest {
     @TempDir
     static Path root;
 
-    /** Of its own, for one of the tests kills the daemon. */
+    /** Uses a dedicated daemon, because one test kills it. */
     @BeforeAll
     static void start() throws IOException {
         engine = TestEngine.start(EngineOptions.withLiveRestore());
@@ -57,14 +60,18 @@ class PromisesTest {
         machine.write("settings.txt", "two");
         machine.write("whole.yml", fiveServices(TestImages.IDLE_2, "echo the well is dry; exit 1"));
         var running = machine.start("deploy", "-c", "whole.yml", "whole");
-        Await.until("the rollback", LIMIT, () -> running.errorsSoFar().contains("rolling back"));
+        Await.until(
+                "the rollback has started", LIMIT, () -> running.errorsSoFar().contains("rolling back"));
         machine.killDaemon();
         machine.restartDaemon();
         var ended = machine.end(running);
 
         assertThat(ended.code()).as(ended.all()).isEqualTo(3);
         assertThat(ended.errors()).contains("whole/s4", "FAILED task 1", "the well is dry", "was rolled back");
-        Await.until("one container a service", LIMIT, () -> containers("whole").size() == 5);
+        Await.until(
+                "each service has one container",
+                LIMIT,
+                () -> containers("whole").size() == 5);
         assertThat(images("whole").values()).containsOnly(TestImages.IDLE);
         assertThat(settings("whole_s5")).isEqualTo("one");
         assertThat(containers("whole")).containsEntry("whole_s4.1", before.get("whole_s4.1"));
@@ -186,7 +193,10 @@ class PromisesTest {
                     healthcheck: {test: ["CMD", "false"], interval: 1s, retries: 1000}
                 """.formatted(TestImages.IDLE));
         var first = machine.start("deploy", "-c", "locked.yml", "locked");
-        Await.until("the first at work", LIMIT, () -> first.errorsSoFar().contains("revision 1"));
+        Await.until(
+                "the first deploy is in progress",
+                LIMIT,
+                () -> first.errorsSoFar().contains("revision 1"));
 
         var impatient = machine.run("deploy", "--lock-wait", "0", "-c", "locked.yml", "locked");
         assertThat(impatient.code()).as(impatient.all()).isEqualTo(7);
@@ -194,7 +204,10 @@ class PromisesTest {
 
         machine.write("locked.yml", web("labels: {}"));
         var second = machine.start("deploy", "-c", "locked.yml", "locked");
-        Await.until("the second waiting", LIMIT, () -> second.errorsSoFar().contains("waiting: stack locked"));
+        Await.until(
+                "the second deploy is waiting",
+                LIMIT,
+                () -> second.errorsSoFar().contains("waiting: stack locked"));
         first.process().destroyForcibly().waitFor();
         var ended = machine.end(second);
         assertThat(ended.code()).as(ended.all()).isZero();
@@ -211,10 +224,14 @@ class PromisesTest {
                 """.formatted(TestImages.IDLE));
         var report = root.resolve("report.xml");
         var running = machine.start("deploy", "--report", "junit=" + report, "-c", "long.yml", "long");
-        Await.until("the deploy is watched", LIMIT, () -> running.errorsSoFar().contains("revision 1"));
+        Await.until(
+                "the deploy is in progress", LIMIT, () -> running.errorsSoFar().contains("revision 1"));
         var waiting = root.resolve("waiting.xml");
         var second = machine.start("deploy", "--report", "junit=" + waiting, "-c", "long.yml", "long");
-        Await.until("the second waiting", LIMIT, () -> second.errorsSoFar().contains("waiting: stack long"));
+        Await.until(
+                "the second deploy is waiting",
+                LIMIT,
+                () -> second.errorsSoFar().contains("waiting: stack long"));
 
         var ended = interrupted(second);
         assertThat(ended.code()).as(ended.all()).isEqualTo(130);
@@ -230,7 +247,7 @@ class PromisesTest {
     }
 
     private static Installation.Ended interrupted(Installation.Running running) throws Exception {
-        // The shell's own kill: the program is in a package that a machine may lack.
+        // Uses the shell's built-in kill, because the host may lack the program.
         Commands.run("/bin/sh", "-c", "kill -INT " + running.pid());
         return machine.end(running);
     }
@@ -246,7 +263,7 @@ class PromisesTest {
         return machine.run("deploy", "-c", stack + ".yml", stack);
     }
 
-    /** Of a stack: task to container, as far as they run. */
+    /** The IDs of a stack's running containers, by task name. */
     private static Map<String, String> containers(String stack) {
         var found = new TreeMap<String, String>();
         running(stack).forEach(container -> found.put(task(container), container.getId()));
@@ -265,13 +282,13 @@ class PromisesTest {
                 .toList();
     }
 
-    /** Without the id at the end. */
+    /** The task name without the trailing ID. */
     private static String task(Container container) {
         var name = container.getNames()[0].substring(1);
         return name.substring(0, name.lastIndexOf('.'));
     }
 
-    /** What the running container of a service reads at /settings. */
+    /** The content of /settings in the service's running container. */
     private static String settings(String service) throws IOException {
         var id = Objects.requireNonNull(
                 containers(service.substring(0, service.indexOf('_'))).get(service + ".1"));

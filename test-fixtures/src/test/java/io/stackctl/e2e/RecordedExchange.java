@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a client asked a manager of a real swarm, and got.
+ * A recorded request to a manager of a real swarm, and its response.
  *
- * @param path in segments, without the version of the API
- * @param answer missing when it was no JSON
+ * @param path the path segments, without the API version
+ * @param answer the response body; a missing node if it was not JSON
  */
 record RecordedExchange(String id, List<String> path, SortedMap<String, String> query, int status, JsonNode answer) {
-    /** Reads of what managers answer, from all files of a folder. */
+    /** Loads the GET requests to managers from all files in a directory. */
     static List<RecordedExchange> reads(Path folder) {
         var all = new ArrayList<RecordedExchange>();
         try (var files = Files.newDirectoryStream(folder, "*.jsonl")) {

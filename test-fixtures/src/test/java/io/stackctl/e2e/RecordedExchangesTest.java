@@ -26,14 +26,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Whatever clients of Docker were recorded to read from a manager of a real swarm, they can read from ours: with the same status, the same
- * fields, and the same words where it is refused. The recordings lie beside the project.
+ * Replays the read requests recorded from Docker clients against a real swarm, and expects the same status, fields and
+ * error messages. The recordings are stored next to the repository.
  */
 @Tag("e2e")
 class RecordedExchangesTest {
     private static final Path RECORDINGS = Path.of("..", "..", "shared", "engine-api", "recordings");
     private static final Set<String> KINDS = Set.of("services", "tasks", "nodes", "networks", "secrets", "configs");
-    /** Filters that name an object, and of which kind; those of the list itself are told by an empty text. */
+    /** The filters that name an object, with the object's kind. An empty string means the kind being listed. */
     private static final Map<String, String> NAMING =
             Map.of("service", "services", "node", "nodes", "id", "", "name", "");
 
@@ -46,7 +46,7 @@ class RecordedExchangesTest {
 
     @Test
     void readsOfRecordedClientsAreAnsweredAsTheyWere() throws IOException {
-        assumeTrue(Files.isDirectory(RECORDINGS), "no recordings beside this clone: nothing to compare with");
+        assumeTrue(Files.isDirectory(RECORDINGS), "there are no recordings next to this clone to compare with");
         var exchanges = RecordedExchange.reads(RECORDINGS);
         exchanges.forEach(this::learnNames);
         try (var daemon = new LocalDaemon(folder, "m")) {
@@ -74,7 +74,7 @@ class RecordedExchangesTest {
         }
     }
 
-    /** Some of each kind that the recorded swarm had. */
+    /** Creates objects of every kind that the recorded swarm had. */
     private static void makeObjects(DockerTool docker) throws IOException {
         Files.writeString(docker.folder().resolve("content"), "example");
         docker.good("network", "create", "--driver", "overlay", "--label", "team=a", "front");
@@ -96,7 +96,7 @@ class RecordedExchangesTest {
         service(docker, "--name", "job", "--mode", "replicated-job", "a:1");
         docker.good("service", "update", "--detach", "--env-add", "A=1", "web");
         Await.until(
-                "tasks of all",
+                "all services have tasks",
                 LocalDaemon.LIMIT,
                 () -> docker.good("node", "ps", "-q", "self").lines().count() >= 5);
     }
@@ -124,11 +124,14 @@ class RecordedExchangesTest {
         }
     }
 
-    /** The same question about something of ours; empty where a test has nothing to ask for, or the engine would answer. */
+    /**
+     * The same request for an equivalent object in this cluster. Empty if there is none, or if the engine would
+     * respond.
+     */
     private Optional<String> target(RecordedExchange exchange) {
         var path = new ArrayList<>(exchange.path());
         boolean streams = path.getLast().equals("logs") && exchange.status() < 300;
-        // Of what is nobody's else the engine says that there is none, and this daemon has no engine.
+        // The engine reports unknown networks, and this daemon has no engine.
         boolean ofEngine = path.contains("") || (exchange.kind().equals("networks") && exchange.status() == 404);
         boolean lostLeader = exchange.answer().toString().contains("does not have a leader");
         if (!(KINDS.contains(exchange.kind()) || exchange.kind().equals("swarm"))
@@ -154,7 +157,7 @@ class RecordedExchangesTest {
                         .collect(Collectors.joining("&", "?", "")));
     }
 
-    /** Ours with the same name, or another one; empty for a word that no recorded object has. */
+    /** The local object with the same name, or else any other. Empty if no recorded object has that name or ID. */
     private Optional<String> standIn(String kind, String word) {
         var ours = ourIds.getOrDefault(kind, Map.of());
         if (ours.containsKey(word)) {
@@ -184,7 +187,7 @@ class RecordedExchangesTest {
         return filters.toString();
     }
 
-    /** Clients write the values of a filter in two ways. */
+    /** Clients encode filter values as either an array or an object. */
     private static List<String> names(JsonNode values) {
         return values.isArray()
                 ? values.valueStream().map(value -> value.stringValue("")).toList()

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What users read when the registry does not say whether there is a newer image: never that nothing has changed. */
+/**
+ * When the registry does not reveal whether there is a newer image, the output must never claim that nothing changed.
+ */
 @Tag("e2e")
 class RegistryWordsTest {
     private static final String UNKNOWN = "cannot check for a newer image";
@@ -33,7 +35,7 @@ class RegistryWordsTest {
         machine = SHARED.machine();
         registry = ScriptedRegistry.start();
         image = registry.host() + "/team/app:latest";
-        // The node has it from an earlier day.
+        // The node already has the image from an earlier pull.
         SHARED.engine()
                 .client()
                 .tagImageCmd(TestImages.IDLE, registry.host() + "/team/app", "latest")
@@ -99,7 +101,7 @@ class RegistryWordsTest {
     @Test
     void anImageForOtherMachinesIsNotPlacedHere() throws IOException {
         registry.answers();
-        // The second is no platform, but papers that came with the image.
+        // The second entry is not a platform but an attestation manifest.
         registry.has("team/elsewhere", "1", new Platform("linux", "s390x"), new Platform("unknown", "unknown"));
         var elsewhere = machine.write(
                 "elsewhere.yml", "services:\n  app:\n    image: " + registry.host() + "/team/elsewhere:1\n");
@@ -122,7 +124,7 @@ class RegistryWordsTest {
 
         engine.tagImageCmd(TestImages.IDLE_2, "local/moved", "dev").exec();
         Await.until(
-                "a deploy tells",
+                "a deploy warns about the older image",
                 Duration.ofSeconds(30),
                 () -> machine.ask("deploy", "-c", moved, "moved").errors().contains("older image"));
         var second = machine.ask("deploy", "-c", moved, "moved");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Docker's own tool works on a cluster of ours from another machine, with a certificate that the cluster made. */
+/** The Docker CLI works against a stackctl cluster remotely, with a client certificate that the cluster issued. */
 @Tag("e2e")
 class RemoteDockerToolTest {
     @TempDir

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three managers are upgraded one after the other to a build that reads a newer format of the log. */
+/** Upgrades three managers one at a time to a build that supports a newer Raft log format. */
 @Tag("cluster")
 class RollingUpgradeTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -49,7 +49,7 @@ class RollingUpgradeTest {
 
             third.killDaemon();
             third.restartDaemon(Map.of());
-            Await.until("the old build ends", LIMIT, () -> !third.daemonRuns());
+            Await.until("the old build exits", LIMIT, () -> !third.daemonRuns());
             assertThat(Files.readString(third.daemonLog()))
                     .contains("was written by a newer version of stackctl: upgrade this node");
             third.restartDaemon(NEW);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Deploys that are held, taken back or wait for a migration, and services that are stopped, on a real engine. */
+/** Tests canaries, aborts, pre-deploy commands and stopped stacks on a real engine. */
 @Tag("e2e")
 class RolloutsTest {
     private static TestEngine engine;
@@ -43,7 +43,7 @@ class RolloutsTest {
         assertThat(deployed.code()).as(deployed.all()).isZero();
     }
 
-    /** {@code release}: another one has other tasks. {@code migration}: runs before. */
+    /** A different {@code release} replaces the tasks. {@code migration} is the pre-deploy command. */
     private static Installation.Ended deploy(String release, String migration, String... options) throws IOException {
         var file = machine.write("stack.yml", """
                 services:

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** After a drain the numbers of the tasks that stay at a scale-down have gaps; who waits must know which those are. */
+/** After a drain, the slots that survive a scale-down have gaps. A waiting CLI must know which slots remain. */
 @Tag("e2e")
 class ScaleAfterDrainTest {
     @TempDir
@@ -35,7 +35,7 @@ class ScaleAfterDrainTest {
             assertThat(running(worker)).isEqualTo(4);
             manager.good("service", "scale", "app=4");
 
-            Await.until("two tasks stay on each", LIMIT, () -> running(manager) == 2 && running(worker) == 2);
+            Await.until("two tasks remain on each node", LIMIT, () -> running(manager) == 2 && running(worker) == 2);
             assertThat(manager.good("service", "ps", "--format", "{{.Name}}", "-f", "desired-state=running", "app")
                             .lines())
                     .hasSize(4)

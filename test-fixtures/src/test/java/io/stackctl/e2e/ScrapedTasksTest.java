@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prometheus, told nothing but where the socket is, reads what a task measures. */
+/** Prometheus, configured only with the socket's path, scrapes the tasks' metrics. */
 @Tag("cluster")
 class ScrapedTasksTest {
     @RegisterExtension
@@ -60,7 +60,7 @@ class ScrapedTasksTest {
                 .redirectOutput(folder.resolve("prometheus.log").toFile())
                 .start();
         try {
-            Await.until("both tasks are read", LocalDaemon.LIMIT, () -> {
+            Await.until("both tasks are scraped", LocalDaemon.LIMIT, () -> {
                 var answer = ask(port);
                 return List.of("\"slot\":\"1\"", "\"slot\":\"2\"", ",\"3\"]").stream()
                         .allMatch(answer::contains);

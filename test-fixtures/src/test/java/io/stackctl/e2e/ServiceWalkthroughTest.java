@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The walk through services that swarm's own tutorial takes, command by command, with real containers. */
+/** Follows the service commands of Docker's swarm tutorial, with real containers. */
 @Tag("e2e")
 class ServiceWalkthroughTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -38,7 +38,10 @@ class ServiceWalkthroughTest {
                 .contains(" Args:\t\tping 127.0.0.1 \n");
         assertThat(good("service inspect helloworld")).contains("\"Replicas\": 1");
         assertThat(good("service ps helloworld")).contains("helloworld.1 ").contains("Running");
-        Await.until("its log", LIMIT, () -> good("service logs helloworld").contains("64 bytes from 127.0.0.1"));
+        Await.until(
+                "the service has logged a ping",
+                LIMIT,
+                () -> good("service logs helloworld").contains("64 bytes from 127.0.0.1"));
 
         assertThat(good("service scale helloworld=5")).isEqualTo("helloworld scaled to 5\n");
         assertThat(good("service ps -q helloworld").lines()).hasSize(5);
@@ -51,9 +54,11 @@ class ServiceWalkthroughTest {
         assertThat(gone.output()).isEqualTo("[]\n");
         assertThat(gone.errors()).isEqualTo("no such service: helloworld\n");
         assertThat(run("service ps helloworld").errors()).isEqualTo("no such service: helloworld\n");
-        // Its process has no handler for SIGTERM: its grace period is what ends it.
+        // The process has no SIGTERM handler, so it is killed after its grace period.
         Await.until(
-                "its containers are gone", LIMIT, () -> containers("helloworld").isEmpty());
+                "the service's containers are gone",
+                LIMIT,
+                () -> containers("helloworld").isEmpty());
     }
 
     @Test

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Three managers and two workers for all tests of a run: starting them takes longer than most tests. Before each test it
- * is made whole and empty again, which is a test by itself; one that cannot be made whole is replaced.
+ * Three managers and two workers shared by all tests of a run, because starting them takes longer than most tests. The
+ * cluster is repaired and emptied before each test, which is itself a test, and replaced if that fails.
  */
 final class SharedLab implements BeforeAllCallback, BeforeEachCallback, AfterTestExecutionCallback {
     private static final int MANAGERS = 3;
@@ -54,7 +54,7 @@ final class SharedLab implements BeforeAllCallback, BeforeEachCallback, AfterTes
         holder().whole();
     }
 
-    /** The logs of the daemons go with the lab: those of a test that failed are kept. */
+    /** Keeps the daemons' logs of a failed test, which would otherwise be deleted with the lab. */
     @Override
     public void afterTestExecution(ExtensionContext context) {
         if (context.getExecutionException().isEmpty() || holder().cluster.isEmpty()) {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * One engine and one machine for all tests that do not kill them: starting both takes longer than most tests. Each such
- * test has stacks of its own. They go with the last test of the run.
+ * One engine and one daemon shared by all tests that do not kill them, because starting them takes longer than most
+ * tests. Each test uses its own stacks. Both are stopped at the end of the run.
  */
 final class SharedMachine implements BeforeAllCallback {
     private @Nullable Both both;

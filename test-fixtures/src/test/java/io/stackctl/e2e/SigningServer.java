@@ -23,7 +23,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An authority outside of the cluster, which alone has the root's key. Speaks as cfssl does, and signs what it is asked for. */
+/** An external CA that alone holds the root key. It speaks the cfssl protocol and signs every request. */
 final class SigningServer implements AutoCloseable {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final String HOST = "localhost";
@@ -41,7 +41,7 @@ final class SigningServer implements AutoCloseable {
 
     private SSLContext tls() throws Exception {
         var request = SigningRequest.create();
-        // Ids of nodes stand among the names of a certificate: so this one is good for a server of that name.
+        // A certificate lists the node ID among its names, so this one is valid for a server of that name.
         var own = request.certified(
                 sign(request.encoded(), new Subject(new NodeId(HOST), Node.Role.WORKER, new ClusterId("outside"))));
         var store = KeyStore.getInstance("PKCS12");

@@ -212,7 +212,8 @@ class SingleNodeTest {
             assertThat(refused.errors()).contains(holder);
             assertThat(machine.ask("ls").output()).doesNotContain("demo");
 
-            // Without tasks it is a warning. After that the port is not new, as one that is taken later.
+            // Without tasks it is only a warning. After that the port is no longer new, just as if it had been taken
+            // later.
             var idle = machine.write("idle.yml", stack(TestImages.ECHO).replace("replicas: 2", "replicas: 0"));
             assertThat(machine.ask("deploy", "--detach", "-c", idle.toString(), "demo")
                             .errors())
@@ -221,7 +222,7 @@ class SingleNodeTest {
             assertThat(machine.ask("deploy", "--detach", "-c", file, "demo").code())
                     .isZero();
             Await.until(
-                    "the tasks say who has their port",
+                    "the tasks report which process has their port",
                     LIMIT,
                     () -> machine.ask("ps", "--no-trunc", "demo").output().contains(holder));
             var waited = machine.run("deploy", "--timeout", "3s", "-c", file, "demo");
@@ -231,9 +232,7 @@ class SingleNodeTest {
         }
 
         Await.until(
-                "the tasks that were refused are tried again",
-                LIMIT,
-                () -> get("/version").isPresent());
+                "the rejected tasks are retried", LIMIT, () -> get("/version").isPresent());
     }
 
     @Test
@@ -295,19 +294,19 @@ class SingleNodeTest {
 
     private void awaitEndOfClient() {
         Await.until(
-                "the client has ended",
+                "the client has completed",
                 LIMIT,
                 () -> machine.ask("ps", "demo").output().contains("Complete"));
     }
 
     private void awaitVersion(String version) {
         Await.until(
-                "version " + version + " answers",
+                "version " + version + " responds",
                 LIMIT,
                 () -> get("/version").filter(version::equals).isPresent());
     }
 
-    /** The body, or nothing while nobody answers. */
+    /** The response body, or empty if the request fails. */
     private Optional<String> get(String path) {
         try {
             var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
@@ -322,7 +321,7 @@ class SingleNodeTest {
         }
     }
 
-    /** Ids of the containers that run, of one service or all. */
+    /** The IDs of the running containers of one service, or of all. */
     private static Set<String> containers(String service) {
         List<Container> running = engine.client().listContainersCmd().exec();
         return running.stream()

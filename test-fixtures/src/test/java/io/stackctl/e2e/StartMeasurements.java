@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Measures what an installed tool takes from its start to its end, for the commands that are called all day.
- * {@code docs/benchmarks/run-startup} starts it; {@code docs/benchmarks.md} tells what came out.
+ * Measures the total run time of the installed CLI for frequently used commands. Run it with {@code
+ * docs/benchmarks/run-startup}; the results are in {@code docs/benchmarks.md}.
  */
 final class StartMeasurements {
     private static final String STACK = """
@@ -30,7 +30,7 @@ final class StartMeasurements {
               db: {image: %1$s}
             """.formatted(TestImages.IDLE);
 
-    /** A shell's {@code times}: its own, then in the second line those of what it ran, in user and system mode. */
+    /** Matches the second line of the shell's {@code times} output: the user and system time of its children. */
     private static final Pattern TIMES = Pattern.compile("(\\d+)m([\\d.]+)s (\\d+)m([\\d.]+)s\\s*$");
 
     private final Figures figures = new Figures();
@@ -44,7 +44,7 @@ final class StartMeasurements {
         this.runs = runs;
     }
 
-    /** Arguments: the file for the results, the folder of an installed tree, and how often each command runs. */
+    /** Arguments: the results file, the directory of an installed tree, and the number of runs per command. */
     public static void main(String[] arguments) throws Exception {
         var folder = Files.createTempDirectory("start");
         var measurements = new StartMeasurements(folder, Path.of(arguments[1]), Integer.parseInt(arguments[2]));
@@ -66,7 +66,7 @@ final class StartMeasurements {
         return installed.resolve("bin/stackctl").toString();
     }
 
-    /** They take turns, so that a busy moment of the machine meets all of them. */
+    /** Interleaves the commands, so that load on the host affects all of them. */
     private void commands(String host, String stack) throws IOException, InterruptedException {
         var commands = new LinkedHashMap<String, List<String>>();
         commands.put(
@@ -85,7 +85,7 @@ final class StartMeasurements {
         commands.put("stackctl __complete -- ps d", List.of(tool(), "__complete", "--", "ps", "d"));
         for (int run = 0; run <= runs; run++) {
             for (var command : commands.entrySet()) {
-                // The first fills the machine's caches of files.
+                // The first run warms the page cache.
                 count(run > 0, command.getKey(), command.getValue(), Map.of("STACKCTL_HOST", host));
             }
         }
@@ -104,7 +104,7 @@ final class StartMeasurements {
         var took = Duration.ofNanos(System.nanoTime() - begin);
         var times = TIMES.matcher(said);
         if (code != 0 || !times.find()) {
-            throw new IllegalStateException(name + " ended with " + code + ": " + said);
+            throw new IllegalStateException(name + " exited with code " + code + ": " + said);
         }
         if (counted) {
             figures.add(name, took);
@@ -116,7 +116,7 @@ final class StartMeasurements {
         }
     }
 
-    /** What a deploy does by itself: read the files, then speak. The daemon here only listens. */
+    /** Measures a deploy's local work, from startup to its first request. The stub daemon only listens. */
     private void firstRequest(String stack) throws IOException, InterruptedException {
         var socket = folder.resolve("listening.sock");
         try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -138,7 +138,7 @@ final class StartMeasurements {
         }
     }
 
-    /** The tool first looks whether anybody listens, and says nothing then. */
+    /** The CLI first probes the socket without sending anything. */
     private static void awaitRequest(ServerSocketChannel server) throws IOException {
         int heard = -1;
         while (heard < 0) {

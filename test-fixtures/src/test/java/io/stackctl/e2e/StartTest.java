@@ -9,12 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands that are called all day start soon, which is a matter of how much Java has to load. */
+/** Frequently used commands must start quickly, which depends on how many classes the JVM loads. */
 class StartTest {
-    /** Whoever needs more looks first at what came in. */
+    /** Before you raise this limit, check which classes were added. */
     private static final int CLASSES_OF_PS = 2500;
 
-    /** Each takes longer to load than the command runs. */
+    /** Each of these takes longer to load than the command takes to run. */
     private static final List<String> TOO_SLOW = List.of(
             "com.google.protobuf.Descriptors ", "io.netty.channel.epoll.Epoll ", "picocli.CommandLine$Interpreter ");
 
@@ -28,7 +28,7 @@ class StartTest {
 
             var loaded = folder.resolve("loaded");
             var output = folder.resolve("output");
-            // Without a cache, which holds classes that a command may need.
+            // Disable the AOT cache, which also holds classes that this command may not need.
             var command = new ProcessBuilder("../bin/stackctl", "ps", "app")
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Hears the engine tell of containers. */
+/** Counts container starts from the engine's event stream. */
 final class Starts implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
@@ -16,7 +16,7 @@ final class Starts implements AutoCloseable {
     private volatile long firstCreate;
     private volatile long lastStart;
 
-    /** {@code engine}: its address. */
+    /** {@code engine} is the engine's address. */
     Starts(String engine, int expected) throws IOException {
         this.missing = new CountDownLatch(expected);
         this.events = new ProcessBuilder(
@@ -39,7 +39,7 @@ final class Starts implements AutoCloseable {
         try {
             events.inputReader().lines().forEach(this::count);
         } catch (UncheckedIOException closed) {
-            return; // The program that we listen to was ended; there is no more to hear.
+            return; // The events process was stopped.
         }
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stacks move out of a real swarm into a cluster of ours on the same engine. */
+/** Migrates stacks from a real swarm to a stackctl cluster on the same engine. */
 @Tag("e2e")
 class SwarmImportTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -42,7 +42,7 @@ class SwarmImportTest {
 
     @BeforeEach
     void start() throws IOException {
-        // Swarm mode and live-restore exclude each other.
+        // Swarm mode is incompatible with live-restore.
         engine = TestEngine.start(EngineOptions.plain());
         swarm = new Peer(engine);
         machine = Installation.founded(folder, engine.host());
@@ -115,12 +115,12 @@ class SwarmImportTest {
                 volumes: {data: {}}
                 """.formatted(TestImages.ECHO, port, TestImages.BOX));
         Files.delete(secret);
-        Await.until("the old one answers", LIMIT, () -> get(port).isPresent());
-        Await.until("the old one runs", LIMIT, () -> oldStarted("shop_db"));
+        Await.until("the old stack responds", LIMIT, () -> get(port).isPresent());
+        Await.until("the old stack runs", LIMIT, () -> oldStarted("shop_db"));
 
         var ours = new DockerTool(machine.data().resolveSibling("run").resolve("docker.sock"), folder);
         assertThat(ours.good("network", "ls", "--format", "{{.Name}}").lines())
-                .as("networks of the old swarm are none of ours")
+                .as("the old swarm's networks are not listed")
                 .contains("host")
                 .doesNotContain("shop_default");
 
@@ -134,7 +134,7 @@ class SwarmImportTest {
 
         var taken = machine.firstSubnet();
         swarm.docker("network", "create", "--driver", "overlay", "--subnet", taken, "other");
-        // It looks at the machine's networks when it starts.
+        // The daemon scans the host's networks at startup.
         machine.killDaemon();
         machine.restartDaemon();
         machine.awaitDaemon();
@@ -147,9 +147,9 @@ class SwarmImportTest {
                 .contains("\"Subnet\"")
                 .doesNotContain(taken);
         assertThat(there("shop_web")).isEqualTo("0/0");
-        Await.until("the new one answers", LIMIT, () -> get(port).isPresent());
+        Await.until("the new stack responds", LIMIT, () -> get(port).isPresent());
         Await.until(
-                "the new one has the volume, the config and the secret",
+                "the new stack has the volume, the config and the secret",
                 LIMIT,
                 () -> machine.ask("logs", "shop_db").output().contains(canary.md5()));
         var lines = machine.ask("logs", "shop_db").output().lines().toList();
@@ -173,7 +173,7 @@ class SwarmImportTest {
         var back = importing("--back", "shop");
         assertThat(back.code()).as(back.all()).isZero();
         assertThat(machine.ask("ls", "--format", "{{.Name}}").output()).isEmpty();
-        Await.until("the old one answers again", LIMIT, () -> get(port).isPresent());
+        Await.until("the old stack responds again", LIMIT, () -> get(port).isPresent());
     }
 
     private boolean readerIsGone() {
@@ -206,7 +206,7 @@ class SwarmImportTest {
                     deploy: {restart_policy: {condition: none}}
                 volumes: {data: {}}
                 """.formatted(TestImages.BOX));
-        Await.until("the old one runs", LIMIT, () -> oldStarted("once_job"));
+        Await.until("the old stack runs", LIMIT, () -> oldStarted("once_job"));
 
         var failed = importing("--deploy");
 

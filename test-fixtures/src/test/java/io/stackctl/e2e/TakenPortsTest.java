@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ports that another program has, with two whole daemons on one machine. */
+/** Tests ports that another program is using, with two daemons on one host. */
 class TakenPortsTest {
     @TempDir
     private Path folder;

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The stack in {@code samples/traefik} gives Traefik what it needs. A shell that takes its place does by hand what Traefik does by itself: it
- * looks for labels, asks for the service's address, and passes on a request.
+ * The stack in {@code samples/traefik} gives Traefik what it needs. A shell stands in for Traefik and performs its
+ * steps: it finds the labels, looks up the virtual IP and forwards a request.
  */
 @Tag("cluster")
 class TraefikSampleTest {
@@ -33,13 +33,16 @@ class TraefikSampleTest {
             make(engine, "traefik:v3.5.0", "sleep 100000");
             make(engine, "traefik/whoami:v1.11", "hostname > /index.html; exec busybox httpd -f -p 80 -h /");
         }
-        // Where a machine has it, and the sample looks for it.
+        // The sample expects the socket at its default path.
         manager.host()
                 .run("mkdir /run/stackctl && mount --bind '" + manager.socket().getParent() + "' /run/stackctl");
         cluster.awaitWhole();
     }
 
-    /** An image of this machine's shell and docker command, with what they need from here. It does that, whatever it is asked. */
+    /**
+     * Builds an image from this host's shell and Docker CLI with their libraries. It runs {@code line} and ignores its
+     * arguments.
+     */
     private static void make(String engine, String image, String line) {
         var busybox = Commands.path("busybox", "busybox-static");
         var docker = Commands.path("docker", "docker.io");
@@ -84,7 +87,7 @@ class TraefikSampleTest {
         var address = inTraefik(tool + "service inspect traefik_whoami --format '" + addresses + "'")
                 .replaceFirst("/\\d+$", "");
         Await.until(
-                "both tasks take turns",
+                "requests reach both tasks",
                 LabCluster.LIMIT,
                 () -> inTraefik("for i in 1 2 3 4; do busybox wget -q -O - http://" + address + "/; done")
                                 .lines()

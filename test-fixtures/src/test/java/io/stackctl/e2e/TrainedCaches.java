@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The caches of loaded classes that a user's tree has too: they halve the start of the tool, which the tests start some
- * hundred times.
+ * Builds the AOT caches that an installed tree also has. They halve the startup time of the CLI, which the tests start
+ * hundreds of times.
  */
 final class TrainedCaches {
     private static final int LIMIT_SECONDS = 180;
@@ -20,13 +20,15 @@ final class TrainedCaches {
 
     private TrainedCaches() {}
 
-    /** Makes them, once in a process, unless they fit what was built. Tool and daemon work without as well. */
+    /**
+     * Builds the caches once per process, unless they are up to date. The CLI and the daemon also work without them.
+     */
     static synchronized void make() {
         if (done) {
             return;
         }
         done = true;
-        // Steps of ./verify that run at once are processes of their own, and one of them does it for both.
+        // Concurrent steps of ./verify are separate processes, and only one of them needs to build the caches.
         try (var file = FileChannel.open(
                         Path.of("target/training.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 var _ = file.lock()) {
@@ -34,7 +36,7 @@ final class TrainedCaches {
                 train();
             }
         } catch (IOException failed) {
-            System.err.println("no trained caches, so all starts are slow: " + failed);
+            System.err.println("cannot build the AOT caches, so every start is slow: " + failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -49,7 +51,7 @@ final class TrainedCaches {
         if (!training.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
             training.descendants().forEach(ProcessHandle::destroyForcibly);
             training.destroyForcibly();
-            throw new IOException("the training did not end");
+            throw new IOException("the training run timed out");
         }
         if (training.exitValue() != 0) {
             throw new IOException(Files.readString(log));
@@ -57,7 +59,7 @@ final class TrainedCaches {
         Files.delete(log);
     }
 
-    /** The launchers' own rule: no jar of the program is newer than its cache. */
+    /** Applies the launchers' rule: no jar may be newer than the cache. */
     private static boolean fits(String module) throws IOException {
         var target = HOME.resolve(module).resolve("target");
         var name = module.equals("stackctl") ? "stackctl.aot" : "stackd.aot";

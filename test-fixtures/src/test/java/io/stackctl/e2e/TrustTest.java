@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Locks and roots of a cluster whose daemons are killed and come back. They have no engine: this needs none. */
+/** Tests autolock and root rotation while daemons are killed and restarted. The daemons need no engine. */
 @Tag("cluster")
 class TrustTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -40,7 +40,7 @@ class TrustTest {
             assertThat(machine.ask("swarm", "unlock").errors()).contains("Error: swarm is not locked");
             good(machine.ask("kept".getBytes(StandardCharsets.UTF_8), "config", "create", "kept", "-"));
             assertThat(Files.readString(machine.data().resolve("raft/key"))).contains("locked yes");
-            Await.until("the certificate's key is sealed", LIMIT, () -> sealed(machine));
+            Await.until("the certificate's key is encrypted", LIMIT, () -> sealed(machine));
 
             kill(machine);
             awaitLocked(machine);
@@ -57,7 +57,7 @@ class TrustTest {
                     .output()
                     .strip();
             assertThat(rotated).isNotEqualTo(key);
-            Await.until("the disk has the new key alone", LIMIT, () -> locksWithOneKeyBut(before, machine));
+            Await.until("the key file has only the new key", LIMIT, () -> locksWithOneKeyBut(before, machine));
             kill(machine);
             awaitLocked(machine);
             assertThat(unlock(machine, key).code()).isNotZero();
@@ -71,7 +71,7 @@ class TrustTest {
             assertThat(machine.ask("swarm", "unlock-key", "--rotate").errors())
                     .contains("cannot rotate because autolock is not turned on");
             Await.until(
-                    "the disk is open",
+                    "the key file is unlocked",
                     LIMIT,
                     () -> text(machine.data().resolve("raft/key")).contains("locked no"));
             kill(machine);
@@ -108,11 +108,11 @@ class TrustTest {
             assertThat(first.ask("swarm", "ca", "--ca-cert", "x").errors()).contains("requires the `--rotate` flag");
             var rotation = second.start("swarm", "ca", "--rotate");
             Await.until(
-                    "both managers have certificates of the new root",
+                    "both managers have certificates from the new root",
                     LIMIT,
                     () -> rotation.errorsSoFar().contains("rotated TLS certificates:  2/3 nodes; waiting for "));
             assertThat(rotation.errorsSoFar()).contains("desired root digest: sha256:");
-            // Who waits for it may go: it goes on by itself.
+            // The rotation continues without the waiting CLI.
             rotation.process().destroyForcibly().waitFor();
             assertThat(first.ask("info").output()).contains(" Root Rotation In Progress: true\n");
             assertThat(first.ask("swarm", "ca").output()).isEqualTo(before);
@@ -177,7 +177,7 @@ class TrustTest {
             assertThat(remote(worker, file, "ls").errors()).startsWith("This node is not a swarm manager.");
             good(first.ask("swarm", "client", "rm", "ci"));
             Await.until(
-                    "the other manager refuses it",
+                    "the other manager rejects the certificate",
                     LIMIT,
                     () -> remote(second, file, "ls").errors().contains(" was revoked"));
         }
@@ -206,7 +206,10 @@ class TrustTest {
     }
 
     private static void awaitLocked(Installation machine) {
-        Await.until("it is locked", LIMIT, () -> machine.ask("info").output().contains("Swarm: locked\n"));
+        Await.until(
+                "the manager is locked",
+                LIMIT,
+                () -> machine.ask("info").output().contains("Swarm: locked\n"));
     }
 
     private static Installation.Ended unlock(Installation machine, String key) {
@@ -215,7 +218,7 @@ class TrustTest {
 
     private static void awaitConfig(Installation machine) {
         Await.until(
-                "what was there is there",
+                "the config still exists",
                 LIMIT,
                 () -> machine.ask("config", "ls", "--format", "{{.Name}}")
                         .output()
@@ -234,7 +237,10 @@ class TrustTest {
         return text(machine.data().resolve("certificates/swarm-node.pem")).contains("SEALED PRIVATE KEY");
     }
 
-    /** The newest alone: the older ones are gone with what they sealed. {@code before}: the file with the former key. */
+    /**
+     * Whether only the newest key remains; older keys are dropped with the data that they encrypted. {@code before} is
+     * the previous key file.
+     */
     private static boolean locksWithOneKeyBut(String before, Installation machine) {
         var now = text(machine.data().resolve("raft/key"));
         return !now.equals(before) && now.lines().count() == 3;

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Measures updates on an engine of its own, as users see them: how long they take, and what requests meet meanwhile.
- * {@code docs/benchmarks/run-updates} starts it; {@code docs/benchmarks.md} tells what came out.
+ * Measures updates on a dedicated engine: how long they take and how they affect requests. Run it with {@code
+ * docs/benchmarks/run-updates}; the results are in {@code docs/benchmarks.md}.
  */
 final class UpdateMeasurements {
     private static final int ROUNDS = 5;
@@ -26,7 +26,7 @@ final class UpdateMeasurements {
         this.root = root;
     }
 
-    /** Arguments: the file for the results, then which parts; all without. */
+    /** Arguments: the results file, then the parts to run (default: all). */
     public static void main(String[] arguments) throws Exception {
         var parts = arguments.length > 1 ? List.of(arguments).subList(1, arguments.length) : PARTS;
         var measurements = new UpdateMeasurements(Files.createTempDirectory("updates"));
@@ -107,7 +107,7 @@ final class UpdateMeasurements {
         require(machine.run("rm", "ten"));
     }
 
-    /** From the start of the command to its end with exit code 3: the old spec is back, and was watched. */
+    /** Measures until the command exits with code 3, when the old spec has been restored and monitored. */
     private void rollback(Installation machine) throws IOException {
         for (var order : LoadStack.Order.values()) {
             var rollout = "parallelism: 2, failure_action: rollback, order: " + order;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The firewall's table of one host, as its kernel tells of changes: to how many tasks clients of port 8080 are led, and since when. */
+/** Watches a host's nftables table to track how many tasks port 8080 routes to, and since when. */
 final class WatchedTable implements AutoCloseable {
     private static final Pattern CHANGE = Pattern.compile("(\\d+)\\.(\\d{6}) (\\d+)");
 
@@ -30,7 +30,7 @@ final class WatchedTable implements AutoCloseable {
         return host.name();
     }
 
-    /** Since when it leads to that many tasks; empty while it leads to fewer or more. */
+    /** The time since which the port has routed to exactly that many tasks; empty if it currently does not. */
     Optional<Instant> since(int tasks) {
         try {
             var last = Optional.<Instant>empty();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Whatever became of machines: once they are back, every name and port leads to what runs, and none to what is gone. */
+/** After nodes recover from a failure, every name and port routes to running tasks and none to removed ones. */
 @Tag("cluster")
 class WaysAfterTroubleTest {
     @RegisterExtension
@@ -36,7 +36,7 @@ class WaysAfterTroubleTest {
         ways.await(manager);
     }
 
-    /** Nobody tells the others: they see where it calls from. */
+    /** The other nodes are not told; they detect the address that the worker connects from. */
     @Test
     void aWorkerThatReturnsWithAnotherAddressIsReachedThere() {
         var worker = cluster.member(4);

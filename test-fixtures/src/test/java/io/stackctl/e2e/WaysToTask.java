@@ -16,11 +16,12 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 
 /**
- * Requests to a task on another machine by every way that leads there: from a container to its own address and its service's, from outside
- * to published ports. The ways take turns, so that a busy moment of the machine meets all of them.
+ * Measures requests to a task on another node over every network path: from a container to the task's address and the
+ * virtual IP, and from outside to published ports. The paths are interleaved, so that load on the host affects all of
+ * them.
  */
 final class WaysToTask {
-    /** Short ones: how fast the machine is changes within a minute. */
+    /** The rounds are short, because the host's speed varies within a minute. */
     private static final int ROUNDS = 17;
 
     private static final int SECONDS = 1;
@@ -30,7 +31,7 @@ final class WaysToTask {
     private static final Path SERVER =
             Path.of("src/test/resources/benchmark/server.pl").toAbsolutePath();
 
-    /** The server is a program of this machine, which the container sees as it is. */
+    /** The server is a program of this host, bind-mounted into the container. */
     private static final String STACK = """
             services:
               web:
@@ -77,7 +78,7 @@ final class WaysToTask {
                 List.of(
                         "/bin/sh",
                         "-c",
-                        // It tells the engine by this descriptor that it listens.
+                        // docker-proxy reports readiness to the engine on this file descriptor.
                         "exec 3>/dev/null; exec %s -proto tcp -host-ip 0.0.0.0 -host-port 8082 -container-ip %s -container-port 80"
                                 .formatted(Commands.path("docker-proxy", "docker.io"), address)),
                 Map.of(),
@@ -106,7 +107,7 @@ final class WaysToTask {
         proxy.kill();
     }
 
-    /** Where a line of shell runs; what it says. */
+    /** Runs a shell command somewhere and returns its output. */
     private interface Client {
         String run(String line) throws IOException;
     }
@@ -138,18 +139,18 @@ final class WaysToTask {
                 way.client.run("%s -t1 -c%d -d%d --latency http://%s/".formatted(wrk, CLIENTS, SECONDS, way.address));
         var found = KEPT.matcher(said);
         if (!found.find() || said.contains("Socket errors") || said.contains("Non-2xx")) {
-            throw new IllegalStateException(way.address + " does not answer every request:\n" + said);
+            throw new IllegalStateException(way.address + " did not respond to every request:\n" + said);
         }
         return new Answers(Double.parseDouble(found.group(3)), micros(found.group(1)), micros(found.group(2)));
     }
 
-    /** As wrk writes times. */
+    /** Parses a duration in wrk's format. */
     private static double micros(String text) {
         var number = Double.parseDouble(text.replaceAll("[a-z]+$", ""));
         return text.endsWith("us") ? number : text.endsWith("ms") ? number * 1e3 : number * 1e6;
     }
 
-    /** wrk leaves the time to connect out. */
+    /** Uses ab, because wrk excludes the connection time. */
     private Answers fresh(Way way) throws IOException {
         var ab = Commands.path("ab", "apache2-utils");
         var times = folder.resolve("times");
@@ -157,7 +158,7 @@ final class WaysToTask {
                 .formatted(ab, SECONDS, CLIENTS, times, way.address));
         var found = NEW.matcher(said);
         if (!found.find() || !found.group(1).equals("0")) {
-            throw new IllegalStateException(way.address + " does not answer every request:\n" + said);
+            throw new IllegalStateException(way.address + " did not respond to every request:\n" + said);
         }
         return new Answers(
                 Double.parseDouble(found.group(2)),
@@ -165,7 +166,7 @@ final class WaysToTask {
                 1e3 * Double.parseDouble(found.group(4)));
     }
 
-    /** What a line of shell says that runs in the network of a container, with the programs of this machine. */
+    /** Runs a shell command of this host in a container's network namespace and returns its output. */
     private String in(Host host, long container, String line) throws IOException {
         var output = Files.createTempFile(folder, "said", "");
         var process = host.start(
@@ -177,7 +178,7 @@ final class WaysToTask {
                         line),
                 Map.of(),
                 output);
-        Await.until("the end of " + line, LabCluster.LIMIT, () -> !process.alive());
+        Await.until("the command has exited: " + line, LabCluster.LIMIT, () -> !process.alive());
         return Files.readString(output);
     }
 
@@ -188,7 +189,7 @@ final class WaysToTask {
                 .orElseThrow();
     }
 
-    /** As the client's own resolver says. */
+    /** The virtual IP, as resolved inside the client container. */
     private static String serviceAddress(Host host, String container) {
         return Commands.output(
                         Commands.path("docker", "docker.io"),

@@ -1,5 +1,5 @@
 /**
- * The whole road, as users walk it: the launchers of a built tree, a daemon of its own process, a real engine. The entry
+ * End-to-end tests: the launchers of a built tree, a daemon in its own process, and a real Docker Engine. The entry
  * point is {@link io.stackctl.e2e.SingleNodeTest}.
  */
 @NullMarked

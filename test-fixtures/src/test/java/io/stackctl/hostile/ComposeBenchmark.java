@@ -13,8 +13,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Measures {@code config} of this tool and of Docker on a small file and on the hostile ones, each in a process of its own:
- * wall time from its start to its end, and the most memory it had at once. {@code docs/benchmarks/run-compose} calls it.
+ * Measures the wall time and peak memory of stackctl's and Docker's {@code config} commands, on a small file and on the
+ * hostile files. Run it with {@code docs/benchmarks/run-compose}.
  */
 final class ComposeBenchmark {
     private static final String SMALL = "services: {web: {image: nginx, ports: ['80:80'], deploy: {replicas: 2}}}\n";
@@ -30,7 +30,7 @@ final class ComposeBenchmark {
         this.runs = runs;
     }
 
-    /** Arguments: where the results go, the tool's launcher, how often each is run, and the docker tool, if it is there. */
+    /** Arguments: the results file, the stackctl launcher, the number of runs, and optionally the Docker CLI. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         var peer = arguments.length > 3 ? Optional.of(Path.of(arguments[3])) : Optional.<Path>empty();
         var benchmark =
@@ -61,7 +61,7 @@ final class ComposeBenchmark {
         }
     }
 
-    /** The best of a few runs: others may have used the machine in the meantime. */
+    /** Records the best of several runs, because other processes may load the host. */
     private void measure(String name, String tool, Path folder, List<String> command)
             throws IOException, InterruptedException {
         long time = Long.MAX_VALUE;

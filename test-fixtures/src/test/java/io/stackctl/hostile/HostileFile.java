@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A file that asks too much, and whether it is to be accepted. */
+/** A pathological compose file, and whether it must be accepted. */
 enum HostileFile {
     DEEP_BLOCK(true, "x-a:\n" + lines(3_000, i -> " ".repeat(i + 1) + "k:") + "services: {}\n"),
     DEEP_FLOW_ALLOWED(true, "x-a: " + "[".repeat(9_990) + "]".repeat(9_990) + "\nservices: {}\n"),

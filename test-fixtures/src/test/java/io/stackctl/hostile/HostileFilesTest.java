@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("hostile")
 class HostileFilesTest {
-    /** With what the JVM needs beside its heap this stays below 512 MB. */
+    /** With the JVM's non-heap memory, the total stays below 512 MB. */
     private static final String HEAP = "350m";
 
     @TempDir

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands that only read files start fast because they load nothing of what calls a cluster. */
+/** Commands that only read files start quickly because they load no networking classes. */
 class LoadedClassesTest {
     @TempDir
     private Path folder;

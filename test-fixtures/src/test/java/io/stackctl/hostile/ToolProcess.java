@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The tool in a JVM of its own. */
+/** Runs the CLI in a separate JVM. */
 final class ToolProcess {
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    /** In place of an exit code, as the command {@code timeout} has it. */
+    /** The exit code reported for a timeout, as with the {@code timeout} command. */
     private static final int NO_ANSWER = 124;
 
     private static final Duration LOOK = Duration.ofMillis(20);
@@ -20,18 +20,18 @@ final class ToolProcess {
     private ToolProcess() {}
 
     /**
-     * How it ended; one that gives no answer in two minutes is ended.
+     * The result of a run. A process is killed after two minutes.
      *
-     * @param peakKilobytes the most memory that the process had at once, as the kernel counts it; 0 if it was too short
+     * @param peakKilobytes the peak resident memory as reported by the kernel; 0 if the run was too short to sample
      */
     record Ended(int code, Duration time, long peakKilobytes, String errors) {}
 
-    /** Runs it to its end in a JVM with this much heap, such as {@code 400m}. */
+    /** Runs the CLI to completion with a heap size such as {@code 400m}. */
     static Ended run(Path folder, String heap, String... arguments) throws IOException, InterruptedException {
         return run(folder, List.of("-Xmx" + heap), arguments);
     }
 
-    /** Runs it to its end with options of the JVM. */
+    /** Runs the CLI to completion with the given JVM options. */
     static Ended run(Path folder, List<String> options, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -48,7 +48,7 @@ final class ToolProcess {
         return run(folder, command);
     }
 
-    /** Runs any program to its end. */
+    /** Runs any program to completion. */
     static Ended run(Path folder, List<String> command) throws IOException, InterruptedException {
         Path out = folder.resolve("out");
         Path errors = folder.resolve("errors");
@@ -64,7 +64,7 @@ final class ToolProcess {
             peak = Math.max(peak, peak(process.pid()));
             if (System.nanoTime() - started > LIMIT.toNanos()) {
                 process.destroyForcibly().waitFor();
-                return new Ended(NO_ANSWER, LIMIT, peak, "no answer after " + LIMIT);
+                return new Ended(NO_ANSWER, LIMIT, peak, "timed out after " + LIMIT);
             }
         }
         return new Ended(
@@ -82,7 +82,7 @@ final class ToolProcess {
                     .findFirst()
                     .orElse(0);
         } catch (IOException | java.io.UncheckedIOException e) {
-            return 0; // it has just ended
+            return 0; // The process has just exited.
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Files that ask too much, given to the tool as a process of its own with little memory: it has to answer each, with a
- * result or with errors that have a place. Entry point: {@link io.stackctl.hostile.HostileFilesTest}.
+ * Passes pathological compose files to a CLI process with little memory. It must respond to each with a result, or with
+ * errors that have a location. Entry point: {@link io.stackctl.hostile.HostileFilesTest}.
  */
 @NullMarked
 package io.stackctl.hostile;
