@@ -19,7 +19,7 @@
   </modules>
 
   <properties>
-    <!-- The version of everything. -->
+    <!-- The version of all modules. -->
     <revision>0.1.0-SNAPSHOT</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -49,19 +49,19 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 
-    <!-- Skips the tests of every module but test-fixtures: ./verify sets it for steps that run tagged tests alone. -->
+    <!-- Skips the tests of every module except test-fixtures. ./verify sets it for steps that run only tagged tests. -->
     <modules.test.skip>${maven.test.skip}</modules.test.skip>
-    <!-- Leaves the classes of tests as the build made them: ./verify sets it, since tests that run at once share them. -->
+    <!-- Skips test compilation. ./verify sets it, because concurrent steps share the test classes. -->
     <tests.compile.skip>${maven.test.skip}</tests.compile.skip>
     <maven.test.skip>false</maven.test.skip>
     <stackctl.test.reports>surefire-reports</stackctl.test.reports>
-    <!-- 4 has the optimizing compiler, which `verify` asks for where it pays. -->
+    <!-- Tier 4 enables the optimizing JIT compiler. ./verify selects it for CPU-bound tests. -->
     <stackctl.test.tier>1</stackctl.test.tier>
-    <!-- Huge pages save virtual machines much of their page faults; only Linux knows the option. -->
+    <!-- Huge pages avoid many page faults in virtual machines. The option exists only on Linux. -->
     <stackctl.test.argLine>-Dcom.google.protobuf.use_unsafe_pre22_gencode --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=${stackctl.test.tier} -Dorg.slf4j.simpleLogger.defaultLogLevel=warn</stackctl.test.argLine>
-    <!-- How the heap of the tests begins; `verify` sets it for those of the store. -->
+    <!-- Initial heap options for tests. ./verify sets them for the store tests. -->
     <stackctl.test.heap/>
-    <!-- So many seconds may one process of tests take; `verify` gives those of the cluster more. -->
+    <!-- Time limit in seconds for one test process. ./verify raises it for the cluster tests. -->
     <stackctl.test.limit>2400</stackctl.test.limit>
   </properties>
 
@@ -95,17 +95,17 @@
           <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-transport-zerodep</artifactId><version>${docker-java.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exporter-httpserver</artifactId><version>${prometheus.version}</version>
-        <!-- The text formats are enough. -->
+        <!-- Only the text formats are needed. -->
         <exclusions><exclusion><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-formats</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId><version>${prometheus.version}</version></dependency>
-      <!-- For the commands of docker-java, which tests alone use. -->
+      <!-- For docker-java's command classes, which only tests use. -->
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson2.version}</version></dependency>
       <!-- Compile time only: annotations on docker-java's transport, without which javac warns. -->
       <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><version>${immutables.version}</version><scope>provided</scope></dependency>
       <dependency>
         <groupId>com.alipay.sofa</groupId><artifactId>jraft-core</artifactId><version>${jraft.version}</version>
         <exclusions>
-          <!-- Our own RPC carries raft; hessian (CVE-2024-46983) comes with bolt; logging goes to slf4j alone. -->
+          <!-- Raft uses stackctl's own transport, so bolt and its dependency hessian (CVE-2024-46983) are excluded. Logging uses only SLF4J. -->
           <exclusion><groupId>com.alipay.sofa</groupId><artifactId>bolt</artifactId></exclusion>
           <exclusion><groupId>com.alipay.sofa</groupId><artifactId>hessian</artifactId></exclusion>
           <exclusion><groupId>com.alipay.sofa.common</groupId><artifactId>sofa-common-tools</artifactId></exclusion>
@@ -148,7 +148,7 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs combine.children="append">
-              <!-- "processing" warns that no processor claimed an annotation, "classfile" about annotations of libraries: neither is ours to mend. -->
+              <!-- "processing" warns that no processor claimed an annotation, "classfile" about annotations in libraries. Neither can be fixed here. -->
               <arg>-Xlint:all,-processing,-classfile</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
@@ -179,7 +179,7 @@
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <useModulePath>false</useModulePath>
-            <!-- A test that hangs fails with the threads as they stand; a process that cannot even do that is ended. -->
+            <!-- A test that hangs fails with a thread dump. A process that cannot produce one is killed. -->
             <forkedProcessTimeoutInSeconds>${stackctl.test.limit}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
@@ -204,7 +204,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- Writes down which build this is, for the launcher's jar: io.stackctl.wire.Build reads it. -->
+          <!-- Writes the build information into the launcher jar, where io.stackctl.wire.Build reads it. -->
           <groupId>io.github.git-commit-id</groupId>
           <artifactId>git-commit-id-maven-plugin</artifactId>
           <version>9.2.0</version>
@@ -220,7 +220,7 @@
               <includeOnlyProperty>^git.build.version$</includeOnlyProperty>
               <includeOnlyProperty>^git.commit.id.describe$</includeOnlyProperty>
             </includeOnlyProperties>
-            <!-- The whole id, and whether files were changed since; no tag. -->
+            <!-- The full commit ID and the dirty flag, without a tag. -->
             <gitDescribe><always>true</always><abbrev>40</abbrev><dirty>-dirty</dirty><tags>false</tags><match>none</match></gitDescribe>
           </configuration>
         </plugin>
@@ -267,7 +267,7 @@
       </build>
     </profile>
     <profile>
-      <!-- For the edit-compile loop: no Error Prone and no format check. Nothing is landed on its word. -->
+      <!-- For the edit-compile loop: no Error Prone and no format check. Run ./verify before merging. -->
       <id>quick</id>
       <properties><spotless.check.skip>true</spotless.check.skip></properties>
       <build>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>cluster-node</artifactId>
   <name>stackctl cluster-node</name>
-  <description>The daemon: raft store, control loop, agent, Docker runtime, network of one node</description>
+  <description>The daemon: Raft store, control loop, agent, Docker runtime and node networking</description>
 
   <dependencies>
     <dependency><groupId>io.stackctl</groupId><artifactId>reconciler</artifactId></dependency>
@@ -36,8 +36,8 @@
   </dependencies>
 
   <build>
-    <!-- bin/stackd starts target/stackd-launcher.jar: which build this is, and a manifest that names stackd.jar and the jars in target/lib. It stands
-         apart from stackd.jar, for a module that depends on that must not get those jars through its manifest. -->
+    <!-- bin/stackd starts target/stackd-launcher.jar, which holds the build information and a manifest that lists stackd.jar and target/lib.
+           It is separate from stackd.jar so that dependent modules do not inherit that class path. -->
     <finalName>stackd</finalName>
     <plugins>
       <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId></plugin>

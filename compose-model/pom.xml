@@ -9,7 +9,7 @@
   </parent>
   <artifactId>compose-model</artifactId>
   <name>stackctl compose-model</name>
-  <description>From compose files to stack specs, with every mistake located</description>
+  <description>Converts compose files to stack specs, and reports errors with their source positions</description>
 
   <dependencies>
     <dependency><groupId>io.stackctl</groupId><artifactId>reconciler</artifactId></dependency>

@@ -31,7 +31,7 @@ final class Licences {
             }
         }
         if (lines.isEmpty() || !hasText) {
-            throw new IOException(jar.getFileName() + " lacks the name or the text of its licence");
+            throw new IOException(jar.getFileName() + " has no license name or license text");
         }
         lines.addFirst("Library: " + component.get("purl").asString());
         if (component.has("publisher")) {

@@ -37,7 +37,7 @@ final class ManyRequests {
         var buffer = ByteBuffer.allocate(1 << 16);
         while (!isWhole(answer.toString(), request.startsWith("HEAD"))) {
             if (connection.read(buffer.clear()) < 0) {
-                throw new EOFException("the daemon has closed the connection after " + answer);
+                throw new EOFException("the daemon closed the connection after " + answer);
             }
             answer.append(StandardCharsets.ISO_8859_1.decode(buffer.flip()));
         }

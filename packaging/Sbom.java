@@ -75,7 +75,7 @@ final class Sbom {
         try (var jars = Files.list(tree.resolve("jars/lib"))) {
             var unknown = jars.filter(jar -> !listed.contains(jar)).toList();
             if (!unknown.isEmpty()) {
-                throw new IOException("no list of libraries has " + unknown);
+                throw new IOException("libraries missing from the SBOMs: " + unknown);
             }
         }
     }
@@ -100,7 +100,7 @@ final class Sbom {
                 .put("publisher", System.getProperty("java.vendor"))
                 .put("name", System.getProperty("java.runtime.name"))
                 .put("version", version)
-                .put("description", "The Java in runtime/; its licences are in runtime/legal/");
+                .put("description", "The Java runtime in runtime/; its licenses are in runtime/legal/");
         if (System.getProperty("java.runtime.name").startsWith("OpenJDK")) {
             component.put("purl", "pkg:generic/openjdk@" + version.replace("+", "%2B"));
             component.putArray("licenses").addObject().put("expression", "GPL-2.0-only WITH Classpath-exception-2.0");

@@ -1,6 +1,6 @@
 # Makes the page stackd(8) of what `stackd --help` prints: its usage, a description, options, and notes, with empty lines between them.
 
-BEGIN { print ".TH STACKD 8 \"\" stackctl\n.SH NAME\nstackd \\- the daemon of a stackctl node\n.SH SYNOPSIS" }
+BEGIN { print ".TH STACKD 8 \"\" stackctl\n.SH NAME\nstackd \\- stackctl node daemon\n.SH SYNOPSIS" }
 /^$/ { print (++paragraphs == 1 ? ".SH DESCRIPTION" : ".PP"); next }
 { gsub(/-/, "\\-") }
 /^  \\-/ {

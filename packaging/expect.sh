@@ -32,10 +32,10 @@ serves() { retried answers; }
 containers() { docker ps -q --no-trunc --filter label=io.stackctl.cluster | sort; }
 
 start_engine() {
-  { command -v dockerd && command -v curl; } >/dev/null || expect "an engine" apt_install docker.io curl
+  { command -v dockerd && command -v curl; } >/dev/null || expect "Docker Engine installs" apt_install docker.io curl
   setsid dockerd >/var/log/dockerd.log 2>&1 </dev/null &
   expect "the engine starts" retried docker version
-  expect "the sample's images" online samples/demo/images
+  expect "the sample images build" online samples/demo/images
 }
 
 # For the next trial, once no daemon runs.
@@ -43,8 +43,8 @@ clear_engine() { containers | xargs -r docker rm -f && docker network prune -f; 
 
 # deploy_sample TOOL...: what runs the tool.
 deploy_sample() {
-  expect "a cluster" "$@" swarm init --listen-addr 127.0.0.1:2377
-  printf supersecretpassword | expect "a secret" "$@" secret create db_password -
+  expect "a cluster is created" "$@" swarm init --listen-addr 127.0.0.1:2377
+  printf supersecretpassword | expect "a secret is created" "$@" secret create db_password -
   expect "the sample deploys" "$@" deploy --resolve-image never -c samples/demo/docker-compose.yml demo
-  expect "and serves" serves
+  expect "the sample responds" serves
 }

@@ -33,8 +33,8 @@ package_architecture() {
 enter_commit() {
   [ -e .git ] || { echo "this command builds from a commit, and $PWD is not a git clone: clone the repository, or use ./quickstart" >&2; return 1; }
   has_program git || install_packages "the build" git
-  has_program objcopy || install_packages "jlink, which makes the small Java," binutils
-  [ -z "$(git status --porcelain)" ] || echo "changes that are not committed are left out" >&2
+  has_program objcopy || install_packages "jlink" binutils
+  [ -z "$(git status --porcelain)" ] || echo "warning: uncommitted changes are not included" >&2
   umask 022
   export TZ=UTC LC_ALL=C.UTF-8
   git clone -q -c advice.detachedHead=false -c core.autocrlf=false . "$1"
@@ -65,8 +65,8 @@ missing_caches() {
 tell_missing_caches() {
   caches=$(missing_caches "$1")
   [ -n "$caches" ] || return 0
-  echo "these caches are missing, so their programs start more slowly:$caches" >&2
-  [ "$(id -u)" = 0 ] || echo "only root can train those of the daemon and of the commands that ask it" >&2
+  echo "these AOT caches are missing, so their programs start more slowly:$caches" >&2
+  [ "$(id -u)" = 0 ] || echo "run as root to create the caches for the daemon and for the commands that connect to it" >&2
 }
 
 # make_tree FOLDER
@@ -85,7 +85,7 @@ make_tree() {
   "$JAVA_HOME/bin/java" packaging/NativeLibraries.java "$(uname -m)" "$tree/jars/lib" "$tree/jars/native"
   "$JAVA_HOME/bin/java" packaging/PlatformJars.java "$(uname -m)" "$tree/jars/lib"
 
-  echo "==> a Java of $(du -sh "$JAVA_HOME" | cut -f 1) without what is not needed"
+  echo "==> creating a minimal Java runtime from the $(du -sh "$JAVA_HOME" | cut -f 1) JDK"
   "$JAVA_HOME/bin/jlink" --add-modules "$runtime_modules" --strip-debug --no-header-files --no-man-pages --output "$tree/runtime"
   # Each command that opens a socket reads this file, nearly all of which is comments. Java looks in all jars for providers that it names and this
   # runtime lacks, and on the way makes those of BouncyCastle, which takes a daemon 0.15 s.
@@ -116,8 +116,8 @@ make_tree() {
   # The daemon's unit and the launchers are the only files with a mode of their own.
   chmod -R u=rwX,go=rX "$tree"
   find "$tree" -exec touch -h -d "@$(commit_time)" {} +
-  echo "==> training its caches of classes"
-  packaging/train --tree "$tree" || echo "the training failed" >&2
+  echo "==> training the AOT caches"
+  packaging/train --tree "$tree" || echo "AOT cache training failed" >&2
   tell_missing_caches "$tree"
   find "$tree" -exec touch -h -d "@$(commit_time)" {} +
 }

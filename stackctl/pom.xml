@@ -9,10 +9,10 @@
   </parent>
   <artifactId>stackctl</artifactId>
   <name>stackctl</name>
-  <description>The command line tool</description>
+  <description>The stackctl CLI</description>
 
   <dependencies>
-    <!-- The launcher names the jars in this order, and Java opens them one by one until it finds a resource: ours stand first. -->
+    <!-- The JVM searches the jars for resources in this order, so the project's own jars come first. -->
     <dependency><groupId>io.stackctl</groupId><artifactId>compose-model</artifactId></dependency>
     <dependency><groupId>io.stackctl</groupId><artifactId>reconciler</artifactId></dependency>
     <dependency><groupId>io.stackctl</groupId><artifactId>wire</artifactId></dependency>
@@ -27,8 +27,8 @@
   </dependencies>
 
   <build>
-    <!-- bin/stackctl starts target/stackctl-launcher.jar: which build this is, and a manifest that names stackctl.jar and the jars in target/lib. It stands
-         apart from stackctl.jar, for a module that depends on that must not get those jars through its manifest. -->
+    <!-- bin/stackctl starts target/stackctl-launcher.jar, which holds the build information and a manifest that lists stackctl.jar and target/lib.
+           It is separate from stackctl.jar so that dependent modules do not inherit that class path. -->
     <finalName>stackctl</finalName>
     <plugins>
       <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId></plugin>
@@ -36,7 +36,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
-          <!-- Java looks for a second finder of loggers after the first: io.stackctl.cli.NoLogger says why it shall find both at once. -->
+          <!-- The JVM searches for a second logger finder after the first; see io.stackctl.cli.NoLogger for why both must be found at once. -->
           <execution>
             <id>finder-of-loggers-twice</id>
             <phase>process-resources</phase>
@@ -46,7 +46,7 @@
               <resources><resource><directory>src/main/resources</directory><includes><include>META-INF/services/*</include></includes></resource></resources>
             </configuration>
           </execution>
-          <!-- Java looks for a file in one jar after the other, and reads the list of all that is in each. -->
+          <!-- The JVM searches the jars one by one for a file, and reads the whole index of each. -->
           <execution>
             <id>schema-in-the-first-jar</id>
             <phase>process-resources</phase>

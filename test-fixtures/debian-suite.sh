@@ -3,9 +3,9 @@
 # open_suite SUITE FOLDER: makes an apt of its own there, which knows this one suite and thinks that nothing is installed. Mirror and proxies are
 # the machine's.
 open_suite() {
-  command -v apt-get >/dev/null 2>&1 || fail "needs a machine with apt"
+  command -v apt-get >/dev/null 2>&1 || fail "needs a host with apt"
   keys=/usr/share/keyrings/debian-archive-keyring.gpg
-  [ -f "$keys" ] || fail "needs the keys of Debian's archive: apt-get install debian-archive-keyring"
+  [ -f "$keys" ] || fail "needs the Debian archive keyring: apt-get install debian-archive-keyring"
   own_apt=$2
   mkdir -p "$own_apt/lists/partial" "$own_apt/cache/archives/partial"
   mirror=$(apt-get indextargets --format '$(SITE)' 'Created-By: Packages' 'Origin: Debian' 2>/dev/null | grep -v security | head -n 1)
@@ -24,7 +24,7 @@ APT::Sandbox::User "root";
 Debug::NoLocking "1";
 END
   suite_apt -q update && ! grep -q '^[EW]: ' "$own_apt/log" ||
-    fail "apt does not take Debian $1 from ${mirror:-its mirror}:
+    fail "apt cannot fetch the package lists of Debian $1 from ${mirror:-its mirror}:
 $(grep '^[EW]: ' "$own_apt/log")"
 }
 

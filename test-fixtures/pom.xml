@@ -17,9 +17,9 @@
     <dependency><groupId>io.stackctl</groupId><artifactId>compose-model</artifactId></dependency>
     <dependency><groupId>io.stackctl</groupId><artifactId>cluster-node</artifactId></dependency>
     <dependency><groupId>io.stackctl</groupId><artifactId>stackctl</artifactId>
-      <!-- Tool and daemon bring one logging backend each; the daemon's is used where both are present. -->
+      <!-- The CLI and the daemon each have a logging backend. Tests use the daemon's. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId></exclusion></exclusions></dependency>
-    <!-- Looks at engines independently of the daemon, which has the transport alone. -->
+    <!-- Inspects engines independently of the daemon, which uses only the transport. -->
     <dependency><groupId>com.github.docker-java</groupId><artifactId>docker-java-core</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><scope>test</scope></dependency>
     <!-- Runs tests in an emulated machine. -->
@@ -32,7 +32,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The harness around the benchmarks of src/test is generated. -->
+        <!-- Generates the JMH harness for the benchmarks in src/test. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

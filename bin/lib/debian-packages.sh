@@ -6,14 +6,14 @@ install_packages() {
   packages_reason=$1
   shift
   if ! command -v apt-get >/dev/null 2>&1; then
-    echo "$packages_reason needs these packages, and this machine has no apt-get to install them: $*" >&2
+    echo "apt-get is not available; install these packages for $packages_reason manually: $*" >&2
     return 1
   fi
   if [ "$(id -u)" != 0 ]; then
-    echo "$packages_reason needs these packages; install them as root: apt-get install $*" >&2
+    echo "packages for $packages_reason are missing; install them as root: apt-get install $*" >&2
     return 1
   fi
-  echo "installing for $packages_reason: $*"
+  echo "installing packages for $packages_reason: $*"
   packages_log=$(mktemp) || return 1
   if apt_install "$@" >"$packages_log" 2>&1 || { apt-get update -qq >>"$packages_log" 2>&1 && apt_install "$@" >>"$packages_log" 2>&1; }; then
     rm -f "$packages_log"
@@ -21,7 +21,7 @@ install_packages() {
   fi
   tail -n 20 "$packages_log" >&2
   rm -f "$packages_log"
-  echo "apt-get could not install $* (needed by $packages_reason); the reason stands above" >&2
+  echo "apt-get could not install $* (needed by $packages_reason); see the error above" >&2
   return 1
 }
 

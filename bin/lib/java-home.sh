@@ -43,6 +43,6 @@ find_java_home() {
 
 # java_is_missing PROGRAM: one sentence for the user.
 java_is_missing() {
-  echo "$1: needs Java $stackctl_required_java or newer and found none in JAVA_HOME${JAVA_HOME:+ ($JAVA_HOME)}, the usual JVM folders (/usr/lib/jvm, /opt, SDKMAN) or on the PATH." >&2
-  echo "$1: install one, for example the package temurin-25-jdk of https://adoptium.net or openjdk-25-jdk where your distribution has it, or set JAVA_HOME." >&2
+  echo "$1: Java $stackctl_required_java or newer is required, but was not found in JAVA_HOME${JAVA_HOME:+ ($JAVA_HOME)}, the usual JVM directories (/usr/lib/jvm, /opt, SDKMAN) or on the PATH." >&2
+  echo "$1: set JAVA_HOME, or install a JDK such as temurin-25-jdk (https://adoptium.net) or your distribution's openjdk-25-jdk." >&2
 }

@@ -79,8 +79,8 @@ stackctl_launch() {
     . "$stackctl_home/bin/lib/java-home.sh"
     find_java_home java || { java_is_missing "$stackctl_program"; exit 1; }
   fi
-  case $stackctl_java_home in *=*) stackctl_fail "cannot use $stackctl_java_home: the path of a JVM must not hold '='" ;; esac
-  case $stackctl_jar in *:*) stackctl_fail "cannot run from $stackctl_home: the path must not hold ':'" ;; esac
+  case $stackctl_java_home in *=*) stackctl_fail "cannot use $stackctl_java_home: the JVM's path must not contain '='" ;; esac
+  case $stackctl_jar in *:*) stackctl_fail "cannot run from $stackctl_home: the path must not contain ':'" ;; esac
 
   # A cache of loaded and linked classes, trained by packaging/train: that of the command or of the node's role, where there is one, or that of
   # the program. A command that has its own ends before it gets warm.

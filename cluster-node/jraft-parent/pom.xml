@@ -1,12 +1,12 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- jraft-core 1.4.1 names this parent, which was never published. This stand-in holds the versions that it would have managed. -->
+  <!-- jraft-core 1.4.1 refers to this parent POM, which was never published. This substitute supplies its managed versions. -->
   <groupId>com.alipay.sofa</groupId>
   <artifactId>jraft-parent</artifactId>
   <version>1.4.1</version>
   <packaging>pom</packaging>
-  <!-- jraft-core inherits it, and packages name it. -->
+  <!-- Inherited by jraft-core, and listed in the release packages. -->
   <licenses><license><name>Apache-2.0</name></license></licenses>
   <dependencyManagement>
     <dependencies>

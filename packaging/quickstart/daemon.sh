@@ -21,7 +21,7 @@ daemon_home() {
 # stop_daemon PID: its containers run on, and its successor finds them again.
 stop_daemon() {
   kill "$1" 2>/dev/null || return 0
-  wait_for_end "$1" 60 || fail "the daemon (process $1) does not end"
+  wait_for_end "$1" 60 || fail "the daemon (process $1) did not exit within 60 s"
 }
 
 # release_daemon: stops the daemon where a start needs it: it belongs to another clone, or its jars are about to be built anew.
@@ -29,20 +29,20 @@ release_daemon() {
   running=$(daemon_pid) || return 0
   from=$(daemon_home "$running")
   if [ "$from" != "$home" ]; then
-    say "taking over the daemon (process $running) and port 8000 from the clone in $from; its data and containers stay"
+    say "taking over the daemon (process $running) and port 8000 from the clone in $from; its data and containers are kept"
     stop_daemon "$running"
   elif ! is_built; then
-    say "stopping the daemon (process $running) for the new build; its containers run on"
+    say "stopping the daemon (process $running) to start the new build; its containers keep running"
     stop_daemon "$running"
   fi
 }
 
 ensure_daemon() {
   if running=$(daemon_pid); then
-    say "the daemon runs (process $running)"
+    say "the daemon is running (process $running)"
   else
     stackctl info >/dev/null 2>&1 && [ ! -e "$data" ] &&
-      fail "a stackctl daemon that is not quickstart's already serves this machine: quickstart leaves it alone"
+      fail "another stackctl daemon is already running on this host; use that daemon, or stop it and run ./quickstart again"
     say "starting a one-node cluster: bin/stackctl swarm init"
     init_log=$(mktemp)
     # For this machine alone: whatever addresses it has, and whoever has docker's port.
@@ -91,11 +91,11 @@ remove_without_daemon() {
   if running=$(daemon_pid); then stop_daemon "$running"; fi
   ! grep -qs ' /run/stackctl/secrets tmpfs ' /proc/self/mounts || umount -l /run/stackctl/secrets
   engine_is_installed || return 0
-  say "the daemon cannot do it; removing the containers and networks with label $label"
+  say "the daemon cannot clean up; removing the containers and networks with label $label"
   for container in $(docker -H "$engine" ps -aq --filter "label=$label"); do
-    docker -H "$engine" rm -f "$container" >/dev/null || fail "container $container stays"
+    docker -H "$engine" rm -f "$container" >/dev/null || fail "cannot remove container $container"
   done
   for network in $(docker -H "$engine" network ls -q --filter "label=$label"); do
-    docker -H "$engine" network rm "$network" >/dev/null || fail "network $network stays"
+    docker -H "$engine" network rm "$network" >/dev/null || fail "cannot remove network $network"
   done
 }

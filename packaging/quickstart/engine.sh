@@ -19,20 +19,20 @@ ensure_engine_packages() {
 # A machine without them serves names and ports too, but by itself.
 ensure_network_packages() {
   network_packages=$(missing_of_network)
-  [ -z "$network_packages" ] || install_packages "networks over several machines" $network_packages || true
+  [ -z "$network_packages" ] || install_packages "overlay networks" $network_packages || true
 }
 
 ensure_engine() {
   engine_is_installed || ensure_engine_packages
   ensure_network_packages
   engine_answers && return 0
-  [ "$engine" = unix:///var/run/docker.sock ] || fail "no Docker Engine answers on $engine (DOCKER_HOST): start it, or unset DOCKER_HOST"
+  [ "$engine" = unix:///var/run/docker.sock ] || fail "cannot connect to the Docker Engine at $engine (DOCKER_HOST): start it, or unset DOCKER_HOST"
   mkdir -p "$state/engine"
   iptables -S FORWARD 2>/dev/null | grep -x -- '-P FORWARD ACCEPT' > "$state/engine/forward-policy" || true
   if [ -d /run/systemd/system ]; then
-    say "starting the Docker Engine of this machine: systemctl start docker"
+    say "starting this host's Docker Engine: systemctl start docker"
     : > "$state/engine/started-by-systemd"
-    systemctl start docker || fail "systemctl start docker failed: journalctl -u docker tells why"
+    systemctl start docker || fail "systemctl start docker failed; see journalctl -u docker"
   else
     say "starting a Docker Engine: dockerd with its data in $state/engine"
     rm -rf "$state/engine/exec"
@@ -44,7 +44,7 @@ ensure_engine() {
     engine_attempts=$((engine_attempts - 1))
     if [ "$engine_attempts" = 0 ]; then
       [ -r "$state/engine/dockerd.log" ] && tail -n 15 "$state/engine/dockerd.log" >&2
-      fail "the Docker Engine does not answer on $engine after 60 s"
+      fail "the Docker Engine at $engine did not respond within 60 s"
     fi
     sleep 0.5
   done
@@ -74,14 +74,14 @@ remove_engine() {
   dockerd_pid=$(cat "$state/engine/dockerd.pid")
   if tr '\0' '\n' < "/proc/$dockerd_pid/cmdline" 2>/dev/null | grep -qxF "$state/engine/data"; then
     kill "$dockerd_pid"
-    wait_for_end "$dockerd_pid" 60 || fail "dockerd (process $dockerd_pid) does not end"
+    wait_for_end "$dockerd_pid" 60 || fail "dockerd (process $dockerd_pid) did not exit within 60 s"
   fi
   forget_engine_network
   unmount_below "$state/engine"
   if [ -n "$foreign" ]; then
-    say "its data stays in $state/engine, because it holds what is not quickstart's:"
+    say "keeping the engine's data in $state/engine, because it contains objects that quickstart does not remove:"
     echo "$foreign" | sed 's/^/      /'
-    say "a dockerd --data-root $state/engine/data serves it; the next ./quickstart starts one"
+    say "to access them, run dockerd --data-root $state/engine/data, or ./quickstart again"
     rm -rf "$state/engine/exec" "$state/engine/dockerd.log"
     return 0
   fi
@@ -93,7 +93,7 @@ forget_engine() {
   [ -d "$state/engine" ] || return 0
   unmount_below "$state/engine"
   if ls "$state/engine/data/volumes" 2>/dev/null | grep -qvE '^([0-9a-f]{64}|metadata\.db|backingFsBlockDev)$'; then
-    say "no Docker Engine is installed any more; its data stays in $state/engine, because it holds named volumes"
+    say "Docker Engine is no longer installed; keeping its data in $state/engine, because it contains named volumes"
     return 0
   fi
   rm -rf "$state/engine"

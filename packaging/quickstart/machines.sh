@@ -26,7 +26,7 @@ machine_address() {
 
 # on_machine NAME COMMAND...: in this folder, with the tool on the PATH, and with nothing that leads to an engine or a cluster elsewhere.
 on_machine() {
-  on_pid=$(machine_pid "$1") || fail "machine $1 does not run: ./quickstart --machines $(machine_names | grep -c .) starts it"
+  on_pid=$(machine_pid "$1") || fail "node $1 is not running; start it with ./quickstart --machines $(machine_names | grep -c .)"
   shift
   nsenter --target "$on_pid" --mount --uts --net --pid -- \
     env -u DOCKER_HOST -u DOCKER_CONTEXT -u STACKCTL_HOST -u STACKCTL_CONTEXT STACKCTL_CONFIG=/run/stackctl-contexts "PATH=$home/bin:$PATH" \
@@ -59,7 +59,7 @@ start_switch() {
   ! ip link show "$cable" >/dev/null 2>&1 || return 0
   unmount_exactly "$machines/switch"
   : > "$machines/switch"
-  subnet=$(free_subnet) || fail "this machine has routes to 192.0.2.0/24, 198.51.100.0/24 and 203.0.113.0/24: no network is left for the machines"
+  subnet=$(free_subnet) || fail "no free subnet for the nodes: this host already has routes to 192.0.2.0/24, 198.51.100.0/24 and 203.0.113.0/24"
   # Machines that are there keep the addresses by which they know each other.
   [ -e "$machines/subnet" ] || echo "$subnet" > "$machines/subnet"
   subnet=$(cat "$machines/subnet")
@@ -68,7 +68,7 @@ start_switch() {
     ip link add "$cable" type veth peer name outside netns "$machines/switch" &&
     in_switch ip link set outside master switch up &&
     ip address add "$subnet.254/24" dev "$cable" &&
-    ip link set "$cable" up || fail "the network of the machines could not be made"
+    ip link set "$cable" up || fail "cannot create the network between the nodes"
 }
 
 unmount_exactly() {
@@ -96,7 +96,7 @@ boot_machine() {
   boot_attempts=100
   until machine_pid "$1" >/dev/null; do
     boot_attempts=$((boot_attempts - 1))
-    [ "$boot_attempts" -gt 0 ] || { cat "$machine/boot.log" >&2; fail "machine $1 does not start; it needs namespaces of the kernel"; }
+    [ "$boot_attempts" -gt 0 ] || { cat "$machine/boot.log" >&2; fail "node $1 did not start; it needs kernel support for namespaces"; }
     sleep 0.1
   done
   booted=$(machine_pid "$1")
@@ -104,7 +104,7 @@ boot_machine() {
   in_switch ip link add "$1" type veth peer name eth0 netns "$booted" &&
     in_switch ip link set "$1" master switch up &&
     nsenter "--net=/proc/$booted/ns/net" ip address add "$(machine_address "$1")/24" dev eth0 &&
-    nsenter "--net=/proc/$booted/ns/net" ip link set eth0 up || fail "machine $1 could not be connected"
+    nsenter "--net=/proc/$booted/ns/net" ip link set eth0 up || fail "cannot connect node $1 to the network"
 }
 
 # The engine's second socket is in the folder, where it can be reached from outside.
@@ -120,7 +120,7 @@ await_engine_on() {
   engine_attempts=120
   until docker_on "$1" version >/dev/null 2>&1; do
     engine_attempts=$((engine_attempts - 1))
-    [ "$engine_attempts" -gt 0 ] || { tail -n 15 "$machines/$1/dockerd.log" >&2; fail "the Docker Engine of $1 does not answer after 60 s"; }
+    [ "$engine_attempts" -gt 0 ] || { tail -n 15 "$machines/$1/dockerd.log" >&2; fail "the Docker Engine on $1 did not respond within 60 s"; }
     sleep 0.5
   done
 }
@@ -128,7 +128,7 @@ await_engine_on() {
 # Made once, and copied to the others.
 ensure_images() {
   sample_images="demo/web:1 demo/nginx:1 demo/redis:1"
-  samples/demo/images --docker-host "unix://$machines/m1/docker.sock" || fail "the images could not be made"
+  samples/demo/images --docker-host "unix://$machines/m1/docker.sock" || fail "cannot build the sample images"
   wanted_images=$(docker_on m1 image inspect --format '{{.Id}}' $sample_images)
   for name in $(machine_names); do
     [ "$(docker_on "$name" image inspect --format '{{.Id}}' $sample_images 2>/dev/null)" = "$wanted_images" ] ||
@@ -149,7 +149,7 @@ machine_daemons() {
 stop_machine_daemons() {
   for name in $(machine_names); do
     for daemon_process in $(machine_daemons "$name"); do
-      say "stopping the daemon of $name for the new build; its containers run on"
+      say "stopping the daemon on $name to start the new build; its containers keep running"
       stop_daemon "$daemon_process"
     done
   done
@@ -166,7 +166,7 @@ joined() {
 form_cluster() {
   say "m1\$ stackctl swarm init --advertise-addr $(machine_address m1)"
   joined m1 stackctl swarm init --advertise-addr "$(machine_address m1)" || fail "the cluster could not be started"
-  token=$(on_machine m1 stackctl swarm join-token -q worker) || fail "m1 gives no token for workers"
+  token=$(on_machine m1 stackctl swarm join-token -q worker) || fail "cannot get the worker join token from m1"
   for name in $(machine_names); do
     [ "$name" != m1 ] || continue
     say "$name\$ stackctl swarm join --token SWMTKN-1-... $(machine_address m1):2377"
@@ -183,7 +183,7 @@ deploy_over_machines() {
   fi
   say "m1\$ stackctl deploy --resolve-image never -c samples/demo/docker-compose.yml demo"
   on_machine m1 stackctl deploy --resolve-image never -c samples/demo/docker-compose.yml demo ||
-    fail "the deploy failed: ./quickstart on m1 stackctl ps demo shows the tasks"
+    fail "the deploy failed; list the tasks with ./quickstart on m1 stackctl ps demo"
   say "m1\$ stackctl ps demo"
   on_machine m1 stackctl ps demo
 }
@@ -205,11 +205,11 @@ start_machines() {
 
 # remove_machines: ends their first processes, and the kernel everything that runs on them; then what is left of them here.
 remove_machines() {
-  say "ending the machines $(machine_names | tr '\n' ' ')and all that is on them"
+  say "removing the nodes $(machine_names | tr '\n' ' ')and all their data"
   for name in $(machine_names); do
     first=$(machine_pid "$name") || continue
     kill -9 "$first"
-    wait_for_end "$first" 30 || fail "machine $name (process $first) does not end"
+    wait_for_end "$first" 30 || fail "node $name (process $first) did not exit within 30 s"
   done
   ! ip link show "$cable" >/dev/null 2>&1 || ip link delete "$cable"
   unmount_exactly "$machines/switch"
@@ -241,28 +241,28 @@ check_pages() {
     page_attempts=50
     while [ "$(echo "$answering" | sort -u | grep -c .)" -lt 2 ]; do
       page_attempts=$((page_attempts - 1))
-      [ "$page_attempts" -gt 0 ] || fail "port 8000 of $name does not lead to both web tasks; it says last: $page_answer"
+      [ "$page_attempts" -gt 0 ] || fail "port 8000 on $name does not reach both web tasks; last response: $page_answer"
       page_answer=$(page_of "$name")
       request=$(echo "$page_answer" | sed -n 's/^request \([0-9]*\), counted by redis$/\1/p')
       [ -n "$request" ] || { sleep 0.2; continue; }
-      [ "$request" -gt "$counted" ] || fail "redis counted request $request after $counted, asked through $name"
+      [ "$request" -gt "$counted" ] || fail "redis counted request $request after $counted (sent through $name)"
       counted=$request
       answering="$answering
 $(echo "$page_answer" | sed -n 's/^hello from container //p')"
     done
   done
-  say "every machine answers on port 8000 for both web tasks, and redis counts them all"
+  say "port 8000 on every node reaches both web tasks, and redis counted every request"
 }
 
 show_next_steps() {
   last=$(machine_names | tail -n 1)
-  say "the stack runs on $(machine_names | tr '\n' ' ' | sed 's/ $//'). Next:"
+  say "the stack is running on $(machine_names | tr '\n' ' ' | sed 's/ $//'). Next:"
   printf '      %-52s  %s\n' \
-    './quickstart on m1 stackctl node ls' 'a command on a machine; m1 is the manager' \
-    "./quickstart on $last docker ps" 'the containers there' \
-    './quickstart on m1 stackctl service scale demo_web=5' 'more web tasks' \
-    "./quickstart on $last ip link set eth0 down" "pulls the cable of $last: its tasks begin elsewhere; \`up\` puts it back" \
-    './quickstart on m1 stackctl ps demo' 'where the tasks are' \
-    './quickstart on m1' 'a shell there' \
-    './quickstart down' 'takes the machines away, with all that is on them'
+    './quickstart on m1 stackctl node ls' 'run a command on a node; m1 is the manager' \
+    "./quickstart on $last docker ps" 'list the containers on a node' \
+    './quickstart on m1 stackctl service scale demo_web=5' 'add web tasks' \
+    "./quickstart on $last ip link set eth0 down" "disconnect $last, so that its tasks move; \`up\` reconnects it" \
+    './quickstart on m1 stackctl ps demo' 'show where the tasks run' \
+    './quickstart on m1' 'open a shell on a node' \
+    './quickstart down' 'remove the nodes and all their data'
 }

@@ -1,8 +1,8 @@
-# The classic: two web servers behind nginx, a counter in redis, a secret that exists before the deploy.
+# Two web servers behind nginx, a counter in redis, and an external secret.
 #
-#   samples/demo/images                                                  makes the three images
-#   echo supersecretpassword | stackctl secret create db_password -      makes the secret
-#   stackctl deploy --resolve-image never -c samples/demo/docker-compose.yml demo      no registry has them
+#   samples/demo/images                                                  # build the three images
+#   echo supersecretpassword | stackctl secret create db_password -      # create the secret
+#   stackctl deploy --resolve-image never -c samples/demo/docker-compose.yml demo      # the images are in no registry
 #   curl http://127.0.0.1:8000/
 
 version: "3.8"
@@ -31,7 +31,7 @@ services:
 
   nginx:
     image: demo/nginx:1
-    # nginx finishes its requests on SIGQUIT; SIGTERM would cut them.
+    # nginx shuts down gracefully on SIGQUIT; SIGTERM would abort open requests.
     stop_signal: SIGQUIT
     ports:
       - "8000:80"

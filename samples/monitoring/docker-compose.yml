@@ -1,16 +1,16 @@
-# Prometheus and Grafana for the cluster that they run on.
+# Prometheus and Grafana, monitoring the cluster that they run on.
 #
-#   On each machine add --metrics-addr 0.0.0.0:9323 to the line STACKD_OPTIONS="..." of /etc/default/stackd, then: systemctl restart stackd
+#   On each node, add --metrics-addr 0.0.0.0:9323 to STACKD_OPTIONS in /etc/default/stackd, then run: systemctl restart stackd
 #   stackctl deploy -c samples/monitoring/docker-compose.yml monitoring
 #
-# Prometheus answers on port 9090, Grafana on port 3000 of every machine: import grafana-dashboard.json there.
+# Prometheus is published on port 9090 and Grafana on port 3000 of every node. Import grafana-dashboard.json into Grafana.
 
 version: "3.8"
 
 services:
   prometheus:
     image: prom/prometheus:v2.53.4
-    # The socket that tells which nodes there are belongs to root.
+    # The socket used for node discovery is owned by root.
     user: root
     command:
       - --config.file=/etc/prometheus/prometheus.yml

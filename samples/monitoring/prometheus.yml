@@ -6,7 +6,7 @@ rule_files:
   - rules.yml
 
 scrape_configs:
-  # Each node's daemon, whichever nodes there are.
+  # Discovers the nodes and scrapes the daemon on each.
   - job_name: stackctl
     dockerswarm_sd_configs:
       - host: unix:///run/stackctl/docker.sock

@@ -1,10 +1,10 @@
-# Traefik in front of the services of a cluster: it finds them by their labels, on whichever machine they run.
+# Traefik as a reverse proxy for a cluster. It discovers services on any node by their labels.
 #
 #   stackctl network create --driver overlay traefik-public
 #   stackctl deploy -c samples/traefik/docker-compose.yml traefik
-#   curl -H 'Host: whoami.example.com' http://ANY-MACHINE/
+#   curl -H 'Host: whoami.example.com' http://ANY-NODE/
 #
-# A service of another stack is found as well, if it is on traefik-public and has labels such as those of `whoami`.
+# Traefik also discovers services in other stacks, if they are on traefik-public and have labels like those of `whoami`.
 
 version: "3.8"
 
@@ -16,7 +16,7 @@ services:
       - --providers.swarm.exposedByDefault=false
       - --providers.swarm.network=traefik-public
       - --entryPoints.web.address=:80
-    # The folder and not the socket: a daemon that starts again makes a new one.
+    # Mount the directory, not the socket: the daemon recreates the socket when it restarts.
     volumes:
       - /run/stackctl:/run/stackctl:ro
     networks: [traefik-public]
@@ -24,7 +24,7 @@ services:
       - "80:80"
     deploy:
       placement:
-        constraints: [node.role == manager]     # only managers tell of services
+        constraints: [node.role == manager]     # only managers can list services
 
   whoami:
     image: traefik/whoami:v1.11
@@ -35,7 +35,7 @@ services:
         traefik.enable: "true"
         traefik.http.routers.whoami.rule: Host(`whoami.example.com`)
         traefik.http.services.whoami.loadbalancer.server.port: "80"
-        # Connections go to the service's own address: Traefik hears of a task some seconds late, the cluster does not.
+        # Route to the service's virtual IP, which is always current. Traefik notices task changes only after some seconds.
         traefik.swarm.lbswarm: "true"
 
 networks:

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>wire</artifactId>
   <name>stackctl wire</name>
-  <description>Protobuf messages, the codecs between them and our records, and the reading of the Docker Engine API</description>
+  <description>Protobuf messages, their codecs, and the Docker Engine API representation of specs</description>
 
   <dependencies>
     <dependency><groupId>io.stackctl</groupId><artifactId>reconciler</artifactId></dependency>

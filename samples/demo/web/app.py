@@ -1,4 +1,4 @@
-"""The web page of the sample: which container answered, how many requests redis counted, and whether the secret can be read."""
+"""The sample page: shows the container that responded, the request count from redis, and whether the secret is readable."""
 
 import os
 import socket
@@ -25,7 +25,7 @@ def count_request():
 
 
 def describe_secret():
-    """Shows that the secret is readable; three characters and the length are all that leaves this process."""
+    """Shows that the secret is readable, revealing only its length and first three characters."""
     try:
         with open(SECRET_FILE, encoding="utf-8") as file:
             secret = file.read().strip()
