@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waits until something is so, and fails when it is not so in time. */
+/** Waits for a condition, and fails on timeout. */
 public final class Await {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
@@ -14,12 +14,12 @@ public final class Await {
         until(what, Duration.ofMillis(5), condition);
     }
 
-    /** Looks only once in each pause, where the looking itself disturbs what is waited for. */
+    /** Polls only once per pause, for conditions that the polling itself disturbs. */
     public static void until(String what, Duration pause, Callable<Boolean> condition) throws Exception {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         while (!condition.call()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("not within " + LIMIT + ": " + what);
+                throw new AssertionError("timed out after " + LIMIT + ": " + what);
             }
             LockSupport.parkNanos(pause.toNanos());
         }

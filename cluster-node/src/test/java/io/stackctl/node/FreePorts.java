@@ -13,16 +13,16 @@ import java.util.Queue;
 import java.util.stream.IntStream;
 
 /**
- * Finds ports for tests: free for UDP and TCP on all addresses, and below those that the kernel gives to clients. Several processes run these tests at
- * once, and one that only looks at a port has it for that moment. So each takes from blocks of its own, as with the class of this name in
- * {@code test-fixtures}, which this module cannot see.
+ * Finds ports for tests that are free for UDP and TCP on all addresses, and below the ephemeral range. Several test
+ * processes run at once, and probing a port briefly occupies it, so each process uses its own blocks. The class with
+ * the same name in {@code test-fixtures} works the same way, but this module cannot depend on it.
  */
 public final class FreePorts {
     private static final int FIRST = 10_000;
     private static final int BLOCK = 200;
     private static final int BLOCKS = 40;
 
-    /** A socket on the first port of a block makes the block ours until this process ends. */
+    /** A socket on a block's first port reserves the block until this process exits. */
     private static final List<DatagramSocket> CLAIMS = new ArrayList<>();
 
     private static final Queue<Integer> OURS = new ArrayDeque<>();
@@ -52,7 +52,7 @@ public final class FreePorts {
                 return;
             }
         }
-        throw new IllegalStateException("all ports from " + FIRST + " on are taken");
+        throw new IllegalStateException("all ports from " + FIRST + " upward are in use");
     }
 
     private static boolean claim(int block) throws IOException {

@@ -17,7 +17,7 @@ import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
-/** Plain channels to a manager that show the certificate of a client, whoever made it. */
+/** Opens raw channels to a manager that present a client certificate from any issuer. */
 public record ClientChannel(EventLoops loops, String roots) {
     private static final String KEY = "-----BEGIN PRIVATE KEY-----";
 
@@ -27,7 +27,7 @@ public record ClientChannel(EventLoops loops, String roots) {
             String sign(byte[] request) throws TrustException;
         }
 
-        /** Of the text of a file that the tool made. */
+        /** Parses the contents of a client certificate file that the CLI created. */
         public static Shown of(String text) {
             int at = text.indexOf(KEY);
             return new Shown(text.substring(0, at), text.substring(at));

@@ -20,10 +20,10 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** What a node asks of its kernel holds for the kernels that users have, whichever the machine has that tests. */
+/** Runs the kernel-dependent tests on Debian's kernels, regardless of the test host's kernel. */
 @Tag("kernels")
 class DebianKernelsTest {
-    /** Those that need no engine. */
+    /** The test classes that need no engine. */
     private static final List<String> TESTS = List.of(
             "conntrack.ConnectionTableTest",
             "rules.ServiceAddressTest",
@@ -36,7 +36,7 @@ class DebianKernelsTest {
             "rules.PublishedHostAddressesTest",
             "rules.InputRuleTest");
 
-    /** Runs in the emulated machine, and tells each result at once. */
+    /** Runs in the emulated machine and prints each result immediately. */
     static final class Runner implements TestExecutionListener {
         private Runner() {}
 

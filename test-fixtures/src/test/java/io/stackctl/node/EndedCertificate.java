@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The certificate of a node that was off for too long, and the node's way back. */
+/** Creates the expired certificate of a node that was down for too long, and rejoins with it. */
 final class EndedCertificate {
     private EndedCertificate() {}
 

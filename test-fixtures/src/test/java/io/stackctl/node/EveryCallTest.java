@@ -74,8 +74,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every call of a manager's port with every identity. A call that is new on the port belongs into the table below: until it
- * is there, this fails.
+ * Tries every RPC on a manager's port with every identity. The test fails until a new RPC is added to the table below.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryCallTest {
@@ -84,7 +83,7 @@ class EveryCallTest {
     private static final ClusterId CLUSTER = new ClusterId("cluster-1");
     private static final NodeId MANAGER = new NodeId("manager1");
 
-    /** Whom each service of the port lets in. */
+    /** The gRPC services on the port. */
     private enum Service {
         JOINING,
         RENEWALS,
@@ -250,7 +249,7 @@ class EveryCallTest {
         channels.put(Identity.FOREIGN_CLIENT, client(Authority.create(Instant.now()), yesterday, Duration.ofDays(30)));
     }
 
-    /** With a certificate that no manager made. */
+    /** Connects with a client certificate that no manager issued. */
     private ManagedChannel client(Authority by, Instant at, Duration life) throws Exception {
         var shown = ClientChannel.Shown.made(
                 request -> by.issue(request, new Operator(new ClientId("stranger"), CLUSTER), life, at));
@@ -362,7 +361,8 @@ class EveryCallTest {
                 switch (service) {
                     case RENEWALS, AGENTS, CONTROL, OPERATIONS, PROBES, COMMANDS, EVENTS, DAEMON -> Answer.WAS_REMOVED;
                     case JOINING -> Answer.LET_IN;
-                    // By the list of those that were removed: nodes that are only unknown may be newer than this state.
+                    // Decided by the list of removed nodes, because a node that is merely unknown may be newer than
+                    // this state.
                     case RAFT -> Answer.NOT_A_MANAGER;
                 };
         };

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever follows a log gets each line once, whatever happens to the node, the manager and the ways between them. */
+/**
+ * A client that follows logs receives each line once, despite failures of the node, the manager or their connections.
+ */
 class FollowedLogsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -93,7 +95,9 @@ class FollowedLogsTest {
         assertThat(warnings).isEmpty();
     }
 
-    /** More than the ways between client and manager hold, and less than the manager keeps for who is slow. */
+    /**
+     * Writes more than the buffers between client and manager hold, but less than the manager keeps for a slow reader.
+     */
     @Test
     void theLastLinesOfAMachineThatDiedArePassedOnHoweverSlowlyTheyAreRead() throws Exception {
         var padding = "x".repeat(8 << 10);
@@ -108,7 +112,7 @@ class FollowedLogsTest {
                 assertThat(next(quick)).isEqualTo(line);
             }
             cluster.loseNode();
-            // By then the manager looks who is there.
+            // By then the manager has checked which nodes are up.
             assertThat(quick.next(Limits.HEARTBEAT.multipliedBy(2))).isEmpty();
             for (var line : last) {
                 assertThat(next(slow)).isEqualTo(line);
@@ -129,7 +133,7 @@ class FollowedLogsTest {
         assertThat(warnings).isEmpty();
     }
 
-    /** As after a change of leader: nodes need a moment to find the new one. */
+    /** After a leader change, nodes need a moment to find the new leader. */
     @Test
     void aNodeThatIsUpAndHasNotComeYetIsWaitedFor() throws Exception {
         write("one");

@@ -14,14 +14,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A call by its name, with an empty message: what comes of it tells who is let in. */
+/** Calls an RPC by name with an empty message, to find out whether the caller is authorized. */
 final class PlainCall {
-    /** A call that was let in may have nothing to say for long; one that is turned away hears it at once. */
+    /** An authorized call may stay silent for a long time, but a rejection arrives immediately. */
     private static final Duration SILENCE = Duration.ofSeconds(5);
 
     private PlainCall() {}
 
-    /** With an empty message: whoever is let in is told what is wrong with that, or gets an answer. */
+    /** Sends an empty message. An authorized caller gets a response or a validation error. */
     static EveryCallTest.Answer ask(MethodDescriptor<?, ?> method, ManagedChannel channel) {
         var plain = MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(method.getType())

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A manager and machines that join it, in this process, with the real protocol and certificates between them. */
+/** A manager and nodes that join it, in one process, using the real protocol and certificates. */
 class TwoNodesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final NodeId MANAGER = new NodeId("manager1");
@@ -127,7 +127,7 @@ class TwoNodesTest {
         return store.state().nodes().get(id).orElseThrow();
     }
 
-    /** A machine that has joined, with its agent. */
+    /** A node that has joined, with its agent. */
     private final class Worker implements AutoCloseable {
         private final NodeCredentials credentials;
         private final NodeId id;
@@ -179,7 +179,7 @@ class TwoNodesTest {
         assertThat(node(certificate.node()).role()).isEqualTo(Node.Role.MANAGER);
     }
 
-    /** A node that joined, and was off for too long since. */
+    /** Returns the expired certificate of a node that joined and was then down for too long. */
     private NodeCertificate ended(Node.Role role) throws TrustException {
         return EndedCertificate.like(join(token(role)).credentials().certificate(), trust);
     }
@@ -277,7 +277,7 @@ class TwoNodesTest {
                     .hasMessageContaining("PERMISSION_DENIED");
             channel.shutdownNow();
         }
-        // Its daemon said that it will be back.
+        // The node stays in the cluster, because its daemon announced that it will return.
         assertThat(store.state().nodes().size()).isEqualTo(2);
     }
 
@@ -304,7 +304,7 @@ class TwoNodesTest {
             int before = worker.sessions.get();
             store.follow();
             store.lead();
-            Await.until("the worker greets it", LIMIT, () -> worker.sessions.get() > before);
+            Await.until("the worker opens a new session", LIMIT, () -> worker.sessions.get() > before);
             worker.await(Node.State.READY);
         }
     }
@@ -315,7 +315,7 @@ class TwoNodesTest {
             worker.await(Node.State.READY);
             var channel = new Dialer(loops, managersOwn()).dial(address);
             var control = ControlGrpc.newBlockingStub((io.grpc.Channel) channel);
-            // For longer than a node waits for a word of its manager.
+            // Run for longer than a node waits for a message from its manager.
             long end =
                     System.nanoTime() + Limits.MANAGER_SILENCE.multipliedBy(2).toNanos();
             for (int change = 0; System.nanoTime() - end < 0; change++) {
@@ -336,7 +336,7 @@ class TwoNodesTest {
             worker.await(Node.State.READY);
             worker.bench.leave();
             Await.until(
-                    "it is down",
+                    "the worker is down",
                     Duration.ofSeconds(4),
                     () -> node(worker.id).status().state() == Node.State.DOWN);
         }
@@ -347,7 +347,8 @@ class TwoNodesTest {
         try (var worker = new Worker()) {
             worker.await(Node.State.READY);
             remove(worker.id);
-            Await.until("it is gone", LIMIT, () -> !store.state().nodes().contains(worker.id));
+            Await.until(
+                    "the worker is removed", LIMIT, () -> !store.state().nodes().contains(worker.id));
             var channel = new Dialer(loops, worker.credentials).dial(address);
             assertThatThrownBy(() -> ControlGrpc.newBlockingStub((io.grpc.Channel) channel)
                             .listNodes(ListNodesRequest.getDefaultInstance()))

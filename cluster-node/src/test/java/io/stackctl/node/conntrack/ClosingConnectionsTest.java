@@ -26,7 +26,7 @@ class ClosingConnectionsTest {
 
     private void lookAfter(InetAddress... tasks) throws Exception {
         closing.add(List.of(tasks));
-        Await.until("no more looks", closing::isIdle);
+        Await.until("the checks have finished", closing::isIdle);
     }
 
     @Test

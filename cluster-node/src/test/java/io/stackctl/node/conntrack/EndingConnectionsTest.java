@@ -50,6 +50,6 @@ class EndingConnectionsTest {
         });
 
         assertThat(asked).isDone();
-        assertThat(mayEnd.availablePermits()).as("the reading has ended").isZero();
+        assertThat(mayEnd.availablePermits()).as("the table scan has finished").isZero();
     }
 }

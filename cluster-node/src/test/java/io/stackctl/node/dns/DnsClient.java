@@ -29,11 +29,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Asks a name server as a container would; messages are written and read by netty's codec, not by our own code. */
+/** Queries a name server as a container would. It uses Netty's codec, so it is independent of the code under test. */
 record DnsClient(InetAddress from, InetSocketAddress server) {
     private static final int TIMEOUT_MILLIS = 10_000;
 
-    /** An answer, in the words of the tests. */
+    /** A DNS response, simplified for assertions. */
     record Answer(int code, boolean truncated, List<String> values, int bytes) {
         static Answer none(int code) {
             return new Answer(code, false, List.of(), 0);

@@ -202,7 +202,7 @@ final class DnsServerTest {
                 var noise = new byte[random.nextInt(64)];
                 random.nextBytes(noise);
                 if (noise.length > 2) {
-                    // An answer by its header: must stay without an answer.
+                    // The header marks it as a response, so the server must ignore it.
                     noise[2] |= (byte) 0x80;
                 }
                 DnsClient.send(socket, noise);
@@ -254,7 +254,8 @@ final class DnsServerTest {
     @Test
     void aResolverThatIsNotThereIsFollowedByTheNextAtOnce() throws IOException {
         try (var second = FakeResolver.saying(upstream(SECOND), "9.9.9.9")) {
-            // With a timeout of 30 s only the kernel's word "unreachable" can bring this answer within the limit.
+            // With a 30 s timeout, the response arrives in time only if the kernel's "unreachable" error triggers the
+            // fallback.
             assertThat(from(STRANGER).ask("example.org.", DnsRecordType.A).values())
                     .containsExactly("9.9.9.9");
             assertThat(second.asked()).hasSize(1);
@@ -311,7 +312,7 @@ final class DnsServerTest {
         resolvers(GATEWAY);
         restart(Duration.ofSeconds(30), 16);
         assertThat(from(STRANGER).ask("example.org.", DnsRecordType.A).code())
-                .as("asking ourselves would go round for ever")
+                .as("forwarding to the server itself would loop forever")
                 .isEqualTo(2);
     }
 

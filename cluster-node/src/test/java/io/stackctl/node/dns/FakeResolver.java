@@ -14,13 +14,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 
-/** A resolver of the host that says what a test wants, and keeps what it was asked. */
+/** A fake host resolver that returns scripted responses and records its queries. */
 final class FakeResolver implements AutoCloseable {
     private final DatagramSocket udp;
     private final ServerSocket tcp;
     private final BlockingQueue<byte[]> asked = new LinkedBlockingQueue<>();
 
-    /** Each question is answered with all datagrams of the list, in this order. */
+    /** Responds to each UDP query with all datagrams in the list, in order. */
     FakeResolver(InetSocketAddress address, Function<byte[], List<byte[]>> overUdp, Function<byte[], byte[]> overTcp)
             throws IOException {
         udp = new DatagramSocket(address);
@@ -29,7 +29,7 @@ final class FakeResolver implements AutoCloseable {
         Thread.ofVirtual().start(() -> untilClosed(() -> answerTcp(overTcp)));
     }
 
-    /** Over TCP it gives each question back, which is no answer. */
+    /** Over TCP, this resolver echoes each query, which is not a valid response. */
     static FakeResolver overUdp(InetSocketAddress address, Function<byte[], List<byte[]>> answers) throws IOException {
         return new FakeResolver(address, answers, query -> query);
     }
@@ -42,7 +42,7 @@ final class FakeResolver implements AutoCloseable {
         return new FakeResolver(address, query -> List.of(addressAnswer(query, ip)), query -> addressAnswer(query, ip));
     }
 
-    /** An answer with one A record to a question without further records. */
+    /** Builds a response with one A record. The query must have no additional records. */
     static byte[] addressAnswer(byte[] query, String ip) {
         byte[] answer = Arrays.copyOf(query, query.length + 16);
         answer[2] |= (byte) 0x80;
@@ -53,7 +53,7 @@ final class FakeResolver implements AutoCloseable {
         return answer;
     }
 
-    /** The question alone, with these bits in the two flag bytes. */
+    /** Returns a copy of the query with the given bits in the two flag bytes. */
     static byte[] bare(byte[] query, int flags) {
         byte[] answer = query.clone();
         answer[2] = (byte) (flags >> 8);
@@ -61,7 +61,7 @@ final class FakeResolver implements AutoCloseable {
         return answer;
     }
 
-    /** The questions that came as datagrams, and were not taken out yet. */
+    /** Returns the queue of received UDP queries. */
     BlockingQueue<byte[]> asked() {
         return asked;
     }

@@ -32,7 +32,9 @@ final class ResolvConfTest {
                 new Case("in order", "nameserver 10.0.0.2\nnameserver 10.0.0.1\n", "10.0.0.2", "10.0.0.1"),
                 new Case("twice the same", "nameserver 10.0.0.2\nnameserver 10.0.0.2", "10.0.0.2"),
                 new Case(
-                        "blanks and other keys", "search a b\n  nameserver\t10.0.0.2  # x\noptions rotate", "10.0.0.2"),
+                        "whitespace and other keys",
+                        "search a b\n  nameserver\t10.0.0.2  # x\noptions rotate",
+                        "10.0.0.2"),
                 new Case("a comment", "#nameserver 10.0.0.2\n; nameserver 10.0.0.3"),
                 new Case("no address", "nameserver\nnameserver dns.example.org\nnameserver 10.0.0.300"),
                 new Case("IPv6", "nameserver 2001:db8::1", "2001:db8:0:0:0:0:0:1"),

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ResponderTest {
     private static final InetAddress CLIENT = InetAddress.ofLiteral("127.0.0.21");
 
-    /** The machine's resolvers do not know names of ours, and a program that hears so gives up. */
+    /** The host's resolvers do not know cluster names, and a program that gets their negative response gives up. */
     @Test
     void whoAsksBeforeAnyNameIsKnownIsToldNothingAndNobodyElseIsAsked() {
         try (var loops = EventLoops.start(1)) {

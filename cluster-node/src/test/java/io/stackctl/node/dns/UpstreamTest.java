@@ -69,7 +69,7 @@ final class UpstreamTest {
         }
     }
 
-    /** It answers only after a server that was asked later has been given up. */
+    /** The sole server responds only after a later query to another server has timed out. */
     @Test
     void aSoleServerIsWaitedForLongerThanOneThatAnotherFollows() throws IOException {
         Function<byte[], List<byte[]>> slowly = query -> List.of(

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Logs as engines keep them: long lines in pieces of 16 KiB, each with a time stamp, and a tail that counts pieces. */
+/** Engines store long log lines in 16 KiB chunks, each with a timestamp, and their tail option counts chunks. */
 class ContainerLogsTest {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z '").withZone(ZoneOffset.UTC);
@@ -156,7 +156,7 @@ class ContainerLogsTest {
         assertThat(read(-1)).containsExactly("o".repeat(20_000), "e".repeat(20_000));
     }
 
-    /** The driver "local" of engine 20.10 leaves the line feed of a long line out. */
+    /** The "local" log driver of engine 20.10 omits the line feed of a long line. */
     @Test
     void aShortPieceEndsItsLineAlsoWithoutALineFeed() throws RuntimeFailure {
         write(1, "x".repeat(20_000));

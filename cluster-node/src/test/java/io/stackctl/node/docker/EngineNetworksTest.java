@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Networks that containers may join without being tasks. */
+/** Networks that standalone containers can attach to. */
 class EngineNetworksTest {
     private static final Ipv4Address TASK = Ipv4Address.parse("10.9.0.2").orElseThrow();
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -216,7 +216,7 @@ class EngineNetworksTest {
         networks.ensure(withIpv6(RANGE));
         assertThat(engine.network("tools").path("EnableIPv6").asBoolean()).isFalse();
         assertThat(engine.network("tools").path("Id").asString())
-                .as("made once")
+                .as("created once")
                 .isEqualTo("id0");
         assertThat(networks.ipv6Obstacle())
                 .get()

@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each engine speaks some versions of the API, and refuses others. */
+/** Each engine supports a range of API versions and rejects the others. */
 class EngineVersionsTest {
     @ParameterizedTest
     @CsvSource({

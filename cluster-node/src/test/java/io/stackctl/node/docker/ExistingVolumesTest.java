@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 
-/** What an engine really has is compared with what a service asks for. */
+/** Compares an engine's existing volumes with those that a service specifies. */
 class ExistingVolumesTest {
     private static final String MADE =
             "{\"Name\": \"demo_data\", \"Driver\": \"local\", \"Options\": {\"type\": \"nfs\", \"o\": \"addr=10.0.0.1\"}}";

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** An engine with {@code --userns-remap}: the containers' users are others on the node. */
+/** With {@code --userns-remap}, container user IDs map to different IDs on the host. */
 class FileOwnersTest {
     private static final String REMAPPED = "{\"SecurityOptions\": [\"name=seccomp,profile=default\", \"name=userns\"],"
             + " \"DockerRootDir\": \"%s\"}";
@@ -36,7 +36,7 @@ class FileOwnersTest {
                                 + " (--userns-remap) with only 1000 IDs");
         var named = List.of(file("www-data", "0"));
         assertThat(owners.of(named).getFirst().reference().uid())
-                .as("refused with its own words where the file is made")
+                .as("rejected with a specific error when the file is created")
                 .isEqualTo("www-data");
     }
 

@@ -40,7 +40,10 @@ class HostNetworkScannerTest {
                 .containsExactly("10.9.0.0/16", "172.17.0.0/16");
     }
 
-    /** Clouds have them where networks of containers begin, behind the way to the world. */
+    /**
+     * Cloud providers put name servers at the start of the default container address pool, reached through the default
+     * route.
+     */
     @Test
     void nameServersAreReachedAsWellAlsoThoseBehindOneOfTheMachine() throws IOException {
         write("etc/resolv.conf", "search corp\nnameserver 127.0.0.53\noptions edns0\n");

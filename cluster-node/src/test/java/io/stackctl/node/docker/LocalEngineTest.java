@@ -44,7 +44,7 @@ class LocalEngineTest {
 
                 ends.release();
                 Await.until(
-                        "what may be another engine is pinged anew",
+                        "the engine is pinged again, because it may have been replaced",
                         () -> "2".equals(engine.pingHeaders().get("Builder-Version")));
             } finally {
                 ends.release(2);

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An engine that keeps book of networks, in Docker's own JSON, and has the containers that a test gives it. */
+/** A fake engine that stores networks in Docker's JSON format and lists the containers that a test adds. */
 final class NetworkBook implements AutoCloseable {
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -44,7 +44,7 @@ final class NetworkBook implements AutoCloseable {
         return find(name).orElseThrow();
     }
 
-    /** {@code container}: as the engine describes it alone. */
+    /** {@code container} is the JSON that the engine returns when the container is inspected. */
     synchronized void run(String container) {
         containers.add(JSON.readTree(container));
     }
@@ -53,12 +53,14 @@ final class NetworkBook implements AutoCloseable {
         containers.clear();
     }
 
-    /** From now on it makes no network for IPv6. */
+    /** Makes the engine reject IPv6 networks from now on. */
     synchronized void refuseIpv6() {
         refusesIpv6 = true;
     }
 
-    /** Whether it believes that every network has an endpoint, as real ones may until they are restarted. */
+    /**
+     * Sets whether the engine assumes that every network has an endpoint, as real engines may until they are restarted.
+     */
     synchronized void miscount(boolean wrong) {
         miscounts = wrong;
     }

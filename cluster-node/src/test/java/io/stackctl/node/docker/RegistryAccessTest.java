@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What registries say, as engines pass it on. */
+/** Registry errors, as engines report them. */
 class RegistryAccessTest {
     @ParameterizedTest
     @ValueSource(

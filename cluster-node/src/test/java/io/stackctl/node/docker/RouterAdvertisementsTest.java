@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 class RouterAdvertisementsTest {
     private static final String ZERO = "0".repeat(32);
 
-    /** The way to the world by eth0 is from a router, that by eth1 from the operator, and eth2 knows only its own link. */
+    /**
+     * The default route through eth0 comes from a router advertisement, the one through eth1 is static, and eth2 has
+     * only a link route.
+     */
     private static final String ROUTES = """
             %1$s 00 %1$s 00 fe800000000000000000000000000001 00000400 00000001 00000000 00450003     eth0
             %1$s 00 %1$s 00 fe800000000000000000000000000001 00000400 00000001 00000000 00000003     eth1

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Connections to a port that nobody serves yet. */
+/** Connections to a port that has no backend yet. */
 @Timeout(60)
 final class HeldConnectionsTest {
     private static final EventLoops LOOPS = EventLoops.start(2);
@@ -89,7 +89,7 @@ final class HeldConnectionsTest {
         try (var a = TestService.echo("a");
                 var client = new TestClient(port)) {
             client.say("early");
-            // By then a connection that does not wait is refused.
+            // This rejection shows that enough time has passed for a connection that is not held to be refused.
             int impatient = FreePorts.next();
             assertThat(proxy.use(List.of(holding(Duration.ofSeconds(30)), frontend(Optional.empty(), impatient))))
                     .isEmpty();
@@ -123,14 +123,14 @@ final class HeldConnectionsTest {
         for (int i = 0; i < SETTINGS.held(); i++) {
             clients.add(new TestClient(ports.get(i % 2)));
         }
-        Await.until("all of them wait", () -> proxy.heldConnections() == SETTINGS.held());
+        Await.until("all connections are held", () -> proxy.heldConnections() == SETTINGS.held());
         assertThatThrownBy(() -> TestClient.askOnce(port, "one too many")).isInstanceOf(IOException.class);
         assertThat(proxy.use(List.of())).isEmpty();
         for (var client : clients) {
             assertThatThrownBy(client::hear).isInstanceOf(IOException.class);
             client.close();
         }
-        Await.until("nobody waits", () -> proxy.heldConnections() == 0);
+        Await.until("no connection is held", () -> proxy.heldConnections() == 0);
     }
 
     @Test
@@ -139,17 +139,17 @@ final class HeldConnectionsTest {
         serve();
         try (var a = TestService.echo("a");
                 var gone = new TestClient(port)) {
-            Await.until("it waits", () -> proxy.heldConnections() == 1);
+            Await.until("the connection is held", () -> proxy.heldConnections() == 1);
             gone.socket().close();
             var waiting = new ArrayList<TestClient>();
-            Await.until("another finds a place", () -> waiting.addAll(waitingClient()));
+            Await.until("another connection is held", () -> waiting.addAll(waitingClient()));
             serve(a.backend());
             assertThat(waiting.getFirst().hear()).isEqualTo("a hello");
             waiting.getFirst().close();
         }
     }
 
-    /** One that said hello; none if it was refused. */
+    /** Returns a held client that has sent hello, or an empty list if the connection was refused. */
     private List<TestClient> waitingClient() {
         try {
             var client = new TestClient(port);

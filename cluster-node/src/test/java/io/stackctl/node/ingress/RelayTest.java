@@ -81,7 +81,10 @@ final class RelayTest {
         }
     }
 
-    /** What is left to write then waits for the socket alone: netty's epoll lost it there. */
+    /**
+     * The remaining output then waits only for the socket to become writable, where Netty's epoll transport can lose
+     * it.
+     */
     @Test
     void aClientThatEndsItsInputMayBeSlowToReadTheAnswer() throws Exception {
         byte[] answer = randomBytes(LARGE);
@@ -92,7 +95,7 @@ final class RelayTest {
                 var client = connect(service)) {
             client.getOutputStream().write('x');
             client.shutdownOutput();
-            Await.until("the proxy holds all it may", () -> proxy.bufferedBytes() >= IngressLimits.BUFFER_BYTES / 2);
+            Await.until("the proxy's buffer is full", () -> proxy.bufferedBytes() >= IngressLimits.BUFFER_BYTES / 2);
             assertThat(client.getInputStream().readAllBytes()).isEqualTo(answer);
         }
     }
@@ -111,7 +114,7 @@ final class RelayTest {
             client.shutdownOutput();
             assertThat(heard.get()).isEqualTo(100_000);
         }
-        Await.until("the connection is over", () -> proxy.openConnections("a") == 0);
+        Await.until("the connection is closed", () -> proxy.openConnections("a") == 0);
     }
 
     @Test
@@ -122,8 +125,8 @@ final class RelayTest {
                 var client = connect(service)) {
             InputStream in = client.getInputStream();
             in.readNBytes(1);
-            // What the kernel's buffers take on the way is its own business; the proxy must stop at its bound.
-            Await.until("the proxy holds all it may", () -> proxy.bufferedBytes() >= IngressLimits.BUFFER_BYTES / 2);
+            // The kernel may buffer any amount, but the proxy must stop at its own limit.
+            Await.until("the proxy's buffer is full", () -> proxy.bufferedBytes() >= IngressLimits.BUFFER_BYTES / 2);
             assertThat(proxy.bufferedBytes()).isLessThanOrEqualTo(IngressLimits.BUFFER_BYTES + 64 * 1024);
             assertThat(written.get()).isLessThan(LARGE);
 
@@ -131,7 +134,7 @@ final class RelayTest {
             assertThat(rest).isEqualTo(Arrays.copyOfRange(answer, 1, answer.length));
             assertThat(written.get()).isEqualTo(LARGE);
         }
-        Await.until("nothing is held", () -> proxy.bufferedBytes() == 0);
+        Await.until("no bytes are buffered", () -> proxy.bufferedBytes() == 0);
     }
 
     @Test
@@ -153,7 +156,7 @@ final class RelayTest {
                     throw new UncheckedIOException(failure);
                 }
             });
-            Await.until("the proxy holds all it may", () -> proxy.bufferedBytes() >= IngressLimits.BUFFER_BYTES / 2);
+            Await.until("the proxy's buffer is full", () -> proxy.bufferedBytes() >= IngressLimits.BUFFER_BYTES / 2);
             assertThat(written.get()).isLessThan(LARGE);
             mayRead.countDown();
             assertThat(received.get()).isEqualTo(upload);
@@ -192,7 +195,7 @@ final class RelayTest {
             }
             assertThat(seen.get()).isInstanceOf(IOException.class);
         }
-        Await.until("the connection is over", () -> proxy.openConnections("a") == 0);
+        Await.until("the connection is closed", () -> proxy.openConnections("a") == 0);
     }
 
     private Socket connect(TestService service) throws IOException {

@@ -136,7 +136,7 @@ final class TcpIngressTest {
 
                 proxy.drop("a");
                 assertThatThrownBy(() -> old.ask("cut")).isInstanceOf(IOException.class);
-                Await.until("nothing is open to a", () -> proxy.openConnections("a") == 0);
+                Await.until("no connection to backend a is open", () -> proxy.openConnections("a") == 0);
             }
         }
     }
@@ -151,8 +151,8 @@ final class TcpIngressTest {
                 two.ask("y");
                 assertThat(proxy.openConnections("a")).isEqualTo(2);
             }
-            Await.until("both are out of the count", () -> proxy.openConnections("a") == 0);
-            Await.until("no bytes are held", () -> proxy.bufferedBytes() == 0);
+            Await.until("neither connection is counted", () -> proxy.openConnections("a") == 0);
+            Await.until("no bytes are buffered", () -> proxy.bufferedBytes() == 0);
         }
     }
 
@@ -192,12 +192,14 @@ final class TcpIngressTest {
             var here = InetAddress.ofLiteral("127.0.0.1");
             proxy.passOn(new Transit(Optional.of(here), Set.of(here), false));
             try (var client = new TestClient(port)) {
-                assertThat(echoed(client)).as("another node has told it").isEqualTo("78");
+                assertThat(echoed(client))
+                        .as("another node has already sent the PROXY header")
+                        .isEqualTo("78");
             }
         }
     }
 
-    /** What comes back, in hexadecimal digits, of a connection on which only an x is said. */
+    /** Sends a single x and returns the echoed bytes in hexadecimal. */
     private static String echoed(TestClient client) throws IOException {
         client.socket().getOutputStream().write('x');
         client.socket().shutdownOutput();
@@ -243,8 +245,8 @@ final class TcpIngressTest {
         assertThat(proxy.use(List.of(frontend(), empty))).isEmpty();
         try (var a = TestService.echo("a")) {
             var held = new AtomicReference<TestClient>();
-            // Anew where this thread stood still for longer than the first may be held.
-            Await.until("one is held, then served", () -> {
+            // Retry if this thread was paused for longer than the connection may be held.
+            Await.until("a connection is held, then served", () -> {
                 proxy.use(List.of(frontend(), empty));
                 var client = new TestClient(port);
                 client.say("x");
@@ -290,7 +292,7 @@ final class TcpIngressTest {
                 client.close();
             }
         }
-        Await.until("nothing is held", () -> proxy.bufferedBytes() == 0);
+        Await.until("no bytes are buffered", () -> proxy.bufferedBytes() == 0);
     }
 
     @Test
@@ -304,7 +306,7 @@ final class TcpIngressTest {
                 client.socket().shutdownOutput();
                 assertThat(client.socket().getInputStream().read()).isEqualTo(-1);
             }
-            Await.until("nothing is open", () -> proxy.openConnections("a") == 0);
+            Await.until("no connection is open", () -> proxy.openConnections("a") == 0);
             proxy.close();
         }
     }

@@ -33,26 +33,26 @@ final class TestClient implements AutoCloseable {
         socket.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** The next line of the answer. */
+    /** Reads the next line of the response. */
     String hear() throws IOException {
         String line = in.readLine();
         if (line == null) {
-            throw new IOException("the connection ended without an answer");
+            throw new IOException("the connection closed without a response");
         }
         return line;
     }
 
-    /** Says a line and gives the id of the backend that answered it rightly. */
+    /** Sends a line, checks the echo, and returns the ID of the backend that responded. */
     String ask(String line) throws IOException {
         say(line);
         String[] answer = hear().split(" ", 2);
         if (!answer[1].equals(line)) {
-            throw new IOException("asked " + line + ", heard " + answer[1]);
+            throw new IOException("sent " + line + ", received " + answer[1]);
         }
         return answer[0];
     }
 
-    /** One question on a connection of its own. */
+    /** Sends one request on a new connection. */
     static String askOnce(int port, String line) throws IOException {
         try (var client = new TestClient(port)) {
             return client.ask(line);

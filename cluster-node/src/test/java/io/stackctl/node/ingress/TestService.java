@@ -11,7 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A task behind a published port: does with each connection what the test says. */
+/** A fake task behind a published port that runs a test's script on each connection. */
 final class TestService implements AutoCloseable {
     private final ServerSocket socket;
     private final Backend backend;
@@ -26,7 +26,7 @@ final class TestService implements AutoCloseable {
         Thread.ofVirtual().start(() -> accept(conversation));
     }
 
-    /** Answers each line with its own name and the line. */
+    /** Responds to each line with its own ID and the line. */
     static TestService echo(String id) throws IOException {
         return new TestService(id, client -> {
             var in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
@@ -36,7 +36,7 @@ final class TestService implements AutoCloseable {
         });
     }
 
-    /** An address where nobody listens. */
+    /** Returns a backend at an address with no listener. */
     static Backend absent(String id) {
         return new Backend(id, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), FreePorts.next()));
     }
@@ -56,7 +56,7 @@ final class TestService implements AutoCloseable {
         try (client) {
             conversation.with(client);
         } catch (IOException _) {
-            // The client went away; tests look at what the client saw.
+            // The client disconnected; tests assert on what the client saw.
         }
     }
 

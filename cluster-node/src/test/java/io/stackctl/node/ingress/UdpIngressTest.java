@@ -84,7 +84,9 @@ final class UdpIngressTest {
             serve(b);
             assertThat(client.ask("y").backend()).isEqualTo("b");
             serve(a, b);
-            assertThat(client.ask("z").backend()).as("it stays where it is").isEqualTo("b");
+            assertThat(client.ask("z").backend())
+                    .as("the client keeps its backend")
+                    .isEqualTo("b");
             proxy.drop("b");
             serve(a);
             assertThat(client.ask("z").backend()).isEqualTo("a");
@@ -95,7 +97,7 @@ final class UdpIngressTest {
     void theReplyComesFromTheAddressThatWasAsked() throws IOException {
         serve(echo("a"));
         for (String address : List.of("127.0.0.1", "127.0.0.5", "127.0.0.6", "127.0.0.5")) {
-            // A connected socket: the kernel drops what comes from elsewhere.
+            // The socket is connected, so the kernel drops datagrams from other addresses.
             try (var client = client(address)) {
                 assertThat(client.ask("x").backend()).isEqualTo("a");
                 assertThat(client.ask("y").backend()).isEqualTo("a");
@@ -159,8 +161,12 @@ final class UdpIngressTest {
             int portOfTwo = two.ask("x").seenFrom();
             assertThat(one.ask("y").seenFrom()).isEqualTo(portOfOne);
             three.ask("x");
-            assertThat(one.ask("z").seenFrom()).as("was heard of late").isEqualTo(portOfOne);
-            assertThat(two.ask("z").seenFrom()).as("made room").isNotEqualTo(portOfTwo);
+            assertThat(one.ask("z").seenFrom())
+                    .as("the recently active flow is kept")
+                    .isEqualTo(portOfOne);
+            assertThat(two.ask("z").seenFrom())
+                    .as("the oldest flow was evicted")
+                    .isNotEqualTo(portOfTwo);
         }
     }
 
@@ -171,8 +177,8 @@ final class UdpIngressTest {
         serve(echo("a"));
         try (var client = client("127.0.0.1")) {
             var first = new AtomicInteger();
-            // An answer that comes after the client is forgotten is lost.
-            Await.until("an answer", () -> {
+            // A response that arrives after the flow has expired is lost.
+            Await.until("a response", () -> {
                 client.tryAsk("x", Duration.ofMillis(500)).ifPresent(answer -> first.set(answer.seenFrom()));
                 return first.get() != 0;
             });
@@ -207,7 +213,7 @@ final class UdpIngressTest {
         return new Client(new InetSocketAddress(InetAddress.ofLiteral(address), port));
     }
 
-    /** Which backend answered what, and from which port it saw us ask. */
+    /** The responding backend, the source port that it saw, and the echoed text. */
     private record Answer(String backend, int seenFrom, String text) {}
 
     /** Sends each datagram back with its own name and the sender's port before it. */
@@ -249,7 +255,7 @@ final class UdpIngressTest {
 
         Answer ask(String text) throws IOException {
             return tryAsk(text, Duration.ofSeconds(20))
-                    .orElseThrow(() -> new AssertionError("no answer to " + text.substring(0, 1)));
+                    .orElseThrow(() -> new AssertionError("no response to " + text.substring(0, 1)));
         }
 
         Optional<Answer> tryAsk(String text, Duration limit) throws IOException {

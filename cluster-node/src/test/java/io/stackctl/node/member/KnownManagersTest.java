@@ -57,7 +57,10 @@ class KnownManagersTest {
         return "127.0.0.1:" + other.getLocalPort();
     }
 
-    /** Whether a channel leads to the other manager: it speaks, and does not only look who is there. */
+    /**
+     * Asserts that the channel connects to the other manager. A connection that sends data is the channel; one that
+     * does not is only a probe.
+     */
     private void assertLeadsThere(Channel channel) throws IOException {
         var _ = ((ManagedChannel) channel).getState(true);
         boolean spoke = false;
@@ -103,7 +106,7 @@ class KnownManagersTest {
         return NettyChannelBuilder.forAddress("127.0.0.1", 1).usePlaintext().build();
     }
 
-    /** While the cluster was founded nobody led for a moment, and no other manager was known. */
+    /** During cluster initialization there is briefly no leader, and no other manager is known. */
     @Test
     void whatEndsWithTheManagerOnThisMachineIsSaidToItAlone() throws Exception {
         var home = channel();
@@ -119,7 +122,10 @@ class KnownManagersTest {
         }
     }
 
-    /** A manager that was away may never hear who leads: its node would be down, beside a leader that waits for it. */
+    /**
+     * A manager that was down may never learn who the leader is. Its node would stay down while the leader waits for
+     * it.
+     */
     @Test
     void whereTheManagerOnThisMachineKnowsNoLeaderAnotherIsAskedAndThenItAgain() throws Exception {
         var home = channel();
@@ -145,7 +151,7 @@ class KnownManagersTest {
         }
     }
 
-    /** To dial them in turn takes longer than the time after which the manager that is left calls the node down. */
+    /** Dialing them in turn takes so long that the remaining manager would mark the node down. */
     @Test
     void managersThatAreAwayAreNotAskedWhileOneIsThere() throws Exception {
         try (var managers = known(Optional.empty())) {

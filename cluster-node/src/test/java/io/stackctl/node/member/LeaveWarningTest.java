@@ -12,7 +12,7 @@ class LeaveWarningTest {
     private static final String LAST = "Removing the last manager erases all current state of the swarm";
     private static final String DEMOTE = "To leave safely, demote it first: stackctl node demote m0";
 
-    /** A worker is always there beside the managers. */
+    /** The cluster always has one worker in addition to the managers. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

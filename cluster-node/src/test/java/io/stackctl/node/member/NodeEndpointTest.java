@@ -27,7 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A node that starts hears from the managers before its certificate has a keeper, and they say it once. */
+/**
+ * A starting node may hear from the managers before its certificate keeper exists, and they send that message only
+ * once.
+ */
 class NodeEndpointTest {
     private static final ClusterId CLUSTER = new ClusterId("c1");
     private static final NodeId NODE = new NodeId("n1");
@@ -44,7 +47,7 @@ class NodeEndpointTest {
         return authority.issue(request, subject, Trust.CERTIFICATE_LIFE, Instant.now());
     }
 
-    /** A manager of before, which finds out what became of it. */
+    /** Creates the endpoint of a former manager that is about to learn its current role. */
     private NodeEndpoint endpoint(EventLoops loops, Subject now, Standing said) throws TrustException {
         var request = SigningRequest.create();
         var before = request.certified(issue(request.encoded(), new Subject(NODE, Node.Role.MANAGER, 1, CLUSTER)));
@@ -84,11 +87,11 @@ class NodeEndpointTest {
                                 .setIncarnation(incarnation)
                                 .build())) {
             endpoint.start();
-            Await.until("it has the certificate of what it is now", () -> renewed.contains(now));
+            Await.until("the certificate matches the node's current role", () -> renewed.contains(now));
         }
     }
 
-    /** Else a rotation of the root waits for the node for ever. */
+    /** Otherwise a root certificate rotation would wait for the node forever. */
     @Test
     void aNodeTellsOfItsRootWhenItWasAskedBeforeItsDoorOpened() throws Exception {
         try (var loops = EventLoops.start(1);
@@ -102,7 +105,7 @@ class NodeEndpointTest {
                                 .setIssuer(root)
                                 .build())) {
             endpoint.start();
-            Await.until("it says which root it has", () -> !certified.isEmpty());
+            Await.until("the node reports its root certificate", () -> !certified.isEmpty());
         }
     }
 }

@@ -21,7 +21,10 @@ class NodeMoveTest {
                 PeerAddress.parse(address).orElseThrow());
     }
 
-    /** Listens and is reached, before; what is said; listens and is reached, after. */
+    /**
+     * Columns: the listen and advertise addresses before the move, the requested advertise and listen addresses, and
+     * the listen and advertise addresses after the move.
+     */
     @ParameterizedTest
     @CsvSource({
         "0.0.0.0:2377,   192.0.2.1:2377, 192.0.2.7,      '',             0.0.0.0:2377,   192.0.2.7:2377",

@@ -39,7 +39,7 @@ class DrainingTasksTest {
         assertThat(DrainingTasks.between(serving, leaving)).containsExactly(InetAddress.ofLiteral("10.0.0.5"));
         assertThat(DrainingTasks.between(leaving, none)).containsExactly(InetAddress.ofLiteral("10.0.0.5"));
         assertThat(DrainingTasks.between(serving, rules(List.of(HERE), List.of())))
-                .as("it has lost its port")
+                .as("the task only lost its port")
                 .isEmpty();
         assertThat(DrainingTasks.between(leaving, leaving)).isEmpty();
         assertThat(DrainingTasks.between(none, none)).isEmpty();

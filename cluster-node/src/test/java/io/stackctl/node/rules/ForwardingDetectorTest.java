@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ForwardingDetectorTest {
-    /** The last one stays. */
+    /** Each check finds the next of {@code rules}; the last value repeats. */
     private static Forwarding found(Optional<Forwarding> before, Forwarding... rules) {
         var next = new ArrayDeque<>(List.of(rules));
         return new ForwardingDetector(() -> next.size() > 1 ? next.remove() : next.element(), Duration.ZERO)
@@ -28,7 +28,7 @@ class ForwardingDetectorTest {
         assertThat(found(Optional.of(Forwarding.ALL), Forwarding.NONE)).isEqualTo(Forwarding.NONE);
     }
 
-    /** It is looked at again and again, and costs no pause each time. */
+    /** The check runs repeatedly, and must not pause every time. */
     @Test
     void anEngineThatNeverLetAnythingPassIsAskedOnce() {
         assertThat(found(Optional.of(Forwarding.NONE), Forwarding.NONE, Forwarding.ALL))

@@ -43,7 +43,7 @@ class IncomingFilterTest {
                 """)).contains("filter_IN_public");
     }
 
-    /** Docker's own chains are for what passes the machine, and packets that belong to nothing are no clients. */
+    /** Docker's own chains filter forwarded traffic, and invalid packets do not come from clients. */
     @Test
     void whatRefusesNoClientIsNoFilter() {
         assertThat(IncomingFilter.in("""
@@ -105,7 +105,7 @@ class IncomingFilterTest {
                 .contains("chain INPUT of table inet filter");
     }
 
-    /** As nft 1.0.0 does: where such a rule leads would not be known. */
+    /** nft 1.0.0 omits these sets, which would hide the target of such a rule. */
     @Test
     void whereTheSetsOfRulesAreLeftOutAllIsRead(@TempDir Path folder) throws IOException {
         var nft = Files.writeString(folder.resolve("nft"), """

@@ -15,7 +15,7 @@ class RulesetTest {
         return 0;
     }
 
-    /** A table with a chain for each service, and the map that leads there. */
+    /** Builds a table with a chain for each service, and the map that jumps to those chains. */
     private static Ruleset of(Map<String, List<String>> services) {
         var spreads = Table.<String, RoundRobinRule>empty();
         var elements = Table.<String, String>empty();
@@ -38,7 +38,10 @@ class RulesetTest {
         assertThat(after.since(after, RulesetTest::first)).isEmpty();
     }
 
-    /** The kernel takes no element that leads to no chain, and gives no chain up that one leads to. */
+    /**
+     * The kernel rejects an element that refers to a missing chain, and refuses to delete a chain that an element
+     * refers to.
+     */
     @Test
     void aChainIsThereBeforeAnythingLeadsToItAndGoesAfterThat() {
         var one = of(Map.of("10.0.0.8", List.of("10.0.0.1")));
@@ -66,7 +69,9 @@ class RulesetTest {
                 """);
     }
 
-    /** The kernel begins with the first whenever a rule is new: tasks at the end would get less. */
+    /**
+     * The kernel starts with the first target whenever a rule is replaced, so the last tasks would get less traffic.
+     */
     @Test
     void aNewRuleMayBeginWithAnyOfItsTargets() {
         assertThat(new RoundRobinRule("x", List.of("a", "b", "c")).text(_ -> 2))

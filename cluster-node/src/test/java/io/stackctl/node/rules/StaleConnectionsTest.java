@@ -36,7 +36,7 @@ class StaleConnectionsTest {
                 Immutable.sorted(List.<Ipv4Address>of()));
     }
 
-    /** The kernel knows them by the port that was asked here: the published one, or that of the transit. */
+    /** The kernel tracks them by their destination port on this node: the published port or the transit port. */
     @Test
     void datagramsLeaveATaskThatLeftWhicheverNodeWasAsked() {
         var before = rules("udp", List.of(HERE, OTHER_NODE), List.of(HERE));
@@ -56,7 +56,7 @@ class StaleConnectionsTest {
                 .isEmpty();
     }
 
-    /** Resolvers repeat a question from the same port, which the kernel would go on to lead past the table. */
+    /** Resolvers retry a query from the same port, and the kernel would keep routing that flow past the table. */
     @Test
     void questionsForNamesThatCameBeforeTheTableAreForgotten() {
         var gateway = Ipv4Address.parse("10.0.0.1").orElseThrow();

@@ -17,7 +17,7 @@ import io.stackctl.wire.proto.RaftRequest;
 import io.stackctl.wire.proto.RenewCertificateRequest;
 import io.stackctl.wire.proto.RenewalsGrpc;
 
-/** A service for each rule of who may call; each answers whatever it is asked. */
+/** One stub service for each access rule. Each responds to any request. */
 final class AnsweringServices {
     private AnsweringServices() {}
 

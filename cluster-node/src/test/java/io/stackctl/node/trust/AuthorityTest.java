@@ -31,7 +31,10 @@ class AuthorityTest {
         return request.certified(authority.issue(request.encoded(), NODE, Node.Role.WORKER, CLUSTER, life, now));
     }
 
-    /** As an outside authority would sign it: what Docker has no place for stands among the names. */
+    /**
+     * Fields that Docker's certificates lack are stored as subject alternative names, so an external CA can sign them
+     * too.
+     */
     @Test
     void aCertificateSaysHowOftenItsNodeWasPromoted() throws Exception {
         var request = SigningRequest.create();
@@ -44,7 +47,7 @@ class AuthorityTest {
         }
     }
 
-    /** Docker's tools look for the name or address that they dialled; and nobody may take the server for a node. */
+    /** Docker clients verify the name or address that they dialed, and the server must not be accepted as a node. */
     @Test
     void aServerForToolsIsKnownByNamesAndAddressesAndIsNoNode() throws Exception {
         var request = SigningRequest.create();

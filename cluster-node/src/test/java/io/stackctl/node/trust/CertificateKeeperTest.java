@@ -72,7 +72,8 @@ class CertificateKeeperTest {
             issuer.set(next);
             keeper.issuedBy(next.root());
             Await.until(
-                    "it leads to the new root", () -> credentials.certificate().leadsTo(next.root()));
+                    "the certificate chains to the new root",
+                    () -> credentials.certificate().leadsTo(next.root()));
             assertThat(certified).isEmpty();
             keeper.trust(authority.root() + next.root());
             keeper.issuedBy(next.root());
@@ -87,7 +88,9 @@ class CertificateKeeperTest {
         try (var keeper = keeper(credentials)) {
             keeper.start();
             keeper.renewNow();
-            Await.until("it is renewed", () -> !credentials.certificate().equals(before));
+            Await.until(
+                    "the certificate is renewed",
+                    () -> !credentials.certificate().equals(before));
         }
     }
 
@@ -98,7 +101,9 @@ class CertificateKeeperTest {
         var old = credentials.certificate();
         try (var keeper = keeper(credentials)) {
             keeper.start();
-            Await.until("it is renewed", () -> !credentials.certificate().equals(old));
+            Await.until(
+                    "the certificate is renewed",
+                    () -> !credentials.certificate().equals(old));
             assertThat(new CertificateFiles(folder).read().orElseThrow().certificate())
                     .isEqualTo(credentials.certificate());
             assertThat(credentials.certificate().key()).isNotEqualTo(old.key());
@@ -114,11 +119,13 @@ class CertificateKeeperTest {
             role.set(Node.Role.MANAGER);
             incarnation.set(2);
             keeper.wanted(new CertificateKeeper.Wanted(Node.Role.MANAGER, 2));
-            Await.until("it is a manager", () -> credentials.certificate().role() == Node.Role.MANAGER);
+            Await.until(
+                    "the node has a manager certificate",
+                    () -> credentials.certificate().role() == Node.Role.MANAGER);
         }
     }
 
-    /** It was demoted and promoted, and heard of neither: what the managers wait for is another voter. */
+    /** The node missed both its demotion and its promotion, so the managers are waiting for a new voter. */
     @Test
     void aManagerThatIsWantedInAnotherIncarnationIsRenewedAtOnce() throws Exception {
         role.set(Node.Role.MANAGER);
@@ -129,7 +136,8 @@ class CertificateKeeperTest {
             incarnation.set(2);
             keeper.wanted(new CertificateKeeper.Wanted(Node.Role.MANAGER, 2));
             Await.until(
-                    "it is the next", () -> credentials.certificate().subject().incarnation() == 2);
+                    "the certificate has the next incarnation",
+                    () -> credentials.certificate().subject().incarnation() == 2);
         }
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClockSkewTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** What the other clock says, and how long the question took; in seconds. */
+    /** The first two columns are the other clock's offset and the round-trip time, in seconds. */
     @ParameterizedTest
     @CsvSource({
         "0,     0,  false, false",

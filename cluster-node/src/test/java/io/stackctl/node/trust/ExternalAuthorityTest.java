@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Against a small server that speaks as cfssl does. */
+/** Runs against a small server that implements the cfssl protocol. */
 class ExternalAuthorityTest {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final ClusterId CLUSTER = new ClusterId("c1");
@@ -47,7 +47,8 @@ class ExternalAuthorityTest {
 
     @BeforeEach
     void serve() throws Exception {
-        // A server's certificate of the same root, for its name: node ids stand among the names of a certificate.
+        // Node IDs become subject alternative names, so a node certificate from the same root works as the server's
+        // certificate.
         var request = SigningRequest.create();
         var own = request.certified(root.issue(
                 request.encoded(), new NodeId(HOST), Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now));

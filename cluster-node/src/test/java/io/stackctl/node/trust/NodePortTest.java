@@ -59,7 +59,7 @@ class NodePortTest {
     private volatile ClusterState state = ClusterState.EMPTY;
     private NodePort port;
 
-    /** Whose certificate a caller shows. */
+    /** The certificate that a caller presents. */
     enum Identity {
         WORKER,
         MANAGER,
@@ -73,7 +73,7 @@ class NodePortTest {
         NONE
     }
 
-    /** One call of each rule. */
+    /** One RPC for each access rule. */
     enum Rpc {
         GET_ROOT,
         RENEW,
@@ -228,7 +228,7 @@ class NodePortTest {
         return credentials(authority, node, role, CLUSTER, Trust.CERTIFICATE_LIFE);
     }
 
-    /** It may lead now: this manager was away, and learns what it missed over that very connection. */
+    /** The caller may be the leader now. This manager was down, and catches up over that same connection. */
     @ParameterizedTest
     @EnumSource(names = {"NEW", "PROMOTED_SINCE"})
     void theConnectionOfAManagerThatTheStateDoesNotKnowAsOneYetIsKept(Identity identity) throws Exception {
@@ -281,7 +281,10 @@ class NodePortTest {
         }
     }
 
-    /** It was away when it was demoted, and has the certificate of a manager until it has got another, by this very connection. */
+    /**
+     * The node was down when it was demoted, and has a manager certificate until it renews it over this same
+     * connection.
+     */
     @Test
     void theConnectionOfANodeThatComesBackDemotedIsKept() throws Exception {
         var channel = channel(Identity.DEMOTED);
@@ -307,7 +310,7 @@ class NodePortTest {
         state = state.with(List.of(node(WORKER, Node.Role.MANAGER)));
         own.renew(member(WORKER, Node.Role.MANAGER).certificate());
         var second = dialer.dial(address);
-        Await.until("the new role counts", () -> refusal(second) == Status.Code.OK);
+        Await.until("the new role takes effect", () -> refusal(second) == Status.Code.OK);
         second.shutdownNow();
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The rules for a change of the root are Docker's. */
+/** Root certificate rotation follows Docker's rules. */
 class RootRotationStartTest {
     private final Instant now = Instant.now();
     private final Authority old = Authority.create(now);

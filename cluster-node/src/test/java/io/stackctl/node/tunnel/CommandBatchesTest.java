@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CommandBatchesTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    /** Knows {@code add} and nothing else, and says so as {@code ip} does. */
+    /** Supports only {@code add}, and reports other commands as {@code ip} does. */
     private static final String PROGRAM = """
             echo $$ > pid
             echo "start $*" >> log
@@ -114,7 +114,7 @@ class CommandBatchesTest {
         assertThatThrownBy(() -> program.run(List.of("hang"))).hasMessage("timed out after 1 s");
 
         awaitDone(program, "add 1");
-        assertThat(log()).as("another process took its place").containsSubsequence(START, "0", START, "1");
+        assertThat(log()).as("the process was replaced").containsSubsequence(START, "0", START, "1");
     }
 
     /** A process may take longer than the limit to start. */

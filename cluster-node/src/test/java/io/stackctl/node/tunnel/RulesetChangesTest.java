@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RulesetChangesTest {
-    /** Knows {@code add} and nothing else, and complains as {@code nft} does. */
+    /** Supports only {@code add}, and reports errors as {@code nft} does. */
     private static final String PROGRAM = """
             echo "start $*" >> log
             while read -r line; do
@@ -22,14 +22,14 @@ class RulesetChangesTest {
             done
             """;
 
-    /** Built without that. */
+    /** Imitates an nft build without interactive mode. */
     private static final String MUTE = """
             echo "start $*" >> log
             [ "$*" = "-f -" ] || { echo "Error: interactive CLI not supported in this build"; exit 1; }
             cat >> log
             """;
 
-    /** Built for a person at a terminal, who sees what is typed. */
+    /** Imitates an nft build for terminals, which echoes its input. */
     private static final String ECHOING = """
             echo "start $*" >> log
             [ "$*" != "-f -" ] || exec cat >> log

@@ -200,7 +200,7 @@ class AgentTest {
         heard(AgentMessage::hasHello);
         manager.tell(picture(1).with(task("t1")).build());
 
-        Await.until("it tries again", LIMIT, () -> manager.sessions() > 1);
+        Await.until("the agent reconnects", LIMIT, () -> manager.sessions() > 1);
         assertThat(bench.engine.of("t1")).isEmpty();
     }
 
@@ -222,13 +222,16 @@ class AgentTest {
         agent.start();
 
         bench.await("t1", Phase.RUNNING);
-        Await.until("it is served", LIMIT, () -> served.equals(List.of(9L)));
+        Await.until("the saved state is applied", LIMIT, () -> served.equals(List.of(9L)));
         assertThat(bench.engine.starts("t1")).isEqualTo(1);
         manager.reachable = true;
         assertThat(heard(AgentMessage::hasHello).getHello().getRevision()).isEqualTo(9);
     }
 
-    /** Of a manager with an old disk, or one that was given up. One that went on alone may lack the last revisions. */
+    /**
+     * Older state comes from a manager with an outdated disk, or one that a recovery excluded. A recovered manager may
+     * lack the latest revisions.
+     */
     @Test
     void aPictureOfAnEarlierTimeIsNotFollowedAlsoAfterARestart() throws IOException {
         agent.start();
@@ -245,7 +248,7 @@ class AgentTest {
 
         manager.tell(picture(5).build(), 5);
 
-        Await.until("it looks for another manager", LIMIT, () -> manager.sessions() > before + 1);
+        Await.until("the agent tries another manager", LIMIT, () -> manager.sessions() > before + 1);
         assertThat(manager.outdated.get()).isPositive();
         bench.await("t1", Phase.RUNNING);
         assertThat(served).doesNotContain(5L);
@@ -254,7 +257,9 @@ class AgentTest {
         bench.await("t2", Phase.RUNNING);
     }
 
-    /** Managers wait until each node has taken a task out of its names and ports, but not for a node that is away. */
+    /**
+     * Managers wait until every node has removed a task from DNS and load balancing, but not for a node that is down.
+     */
     @Test
     void aNodeThatComesBackStopsNoTaskToWhichItStillSendsItself() throws IOException {
         var old = task("t1").on("front", "10.0.0.5");
@@ -274,7 +279,7 @@ class AgentTest {
         planeWorks = false;
         manager.tell(
                 served(2, next).with(old.desired(Desired.SHUTDOWN)).with(next).build());
-        Await.until("it tries to send elsewhere, again and again", LIMIT, () -> refused.get() > 2);
+        Await.until("the agent keeps retrying the load balancer update", LIMIT, () -> refused.get() > 2);
         assertThat(bench.engine.of("t1")).map(ContainerState::condition).contains(Condition.RUNNING);
 
         planeWorks = true;
@@ -321,7 +326,7 @@ class AgentTest {
 
         bench.engine.goDown("killed");
 
-        // The machine's networks may be told of before.
+        // A description with the host's networks may arrive first.
         var described = heard(message -> message.hasDescribed()
                         && !message.getDescribed().getDescription().hasEngine())
                 .getDescribed()
@@ -353,7 +358,10 @@ class AgentTest {
 
         manager.askForLogs("t1");
 
-        Await.until("the end", LIMIT, () -> manager.chunks.stream().anyMatch(chunk -> chunk.getLinesCount() == 0));
+        Await.until(
+                "the end of the log stream",
+                LIMIT,
+                () -> manager.chunks.stream().anyMatch(chunk -> chunk.getLinesCount() == 0));
         var lines = manager.chunks.stream()
                 .flatMap(chunk -> chunk.getLinesList().stream())
                 .toList();
@@ -370,7 +378,7 @@ class AgentTest {
 
         manager.askForLogs("t9");
 
-        Await.until("the end", LIMIT, () -> !manager.chunks.isEmpty());
+        Await.until("the end of the log stream", LIMIT, () -> !manager.chunks.isEmpty());
         assertThat(manager.chunks.getLast().getError()).isEqualTo("task t9 is not on node node-1");
     }
 
@@ -392,7 +400,7 @@ class AgentTest {
 
     private AgentMessage heard(Predicate<AgentMessage> wanted) {
         return Await.value(
-                "the manager hears it",
+                "the manager receives the message",
                 LIMIT,
                 () -> Optional.<AgentMessage>empty()
                         .or(() -> manager.heard.stream().filter(wanted).findFirst()));

@@ -44,7 +44,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A worker on a fake engine. The worker may die and come back; engine and files stay. */
+/** A worker on a fake engine. The worker can be restarted; the engine and the files persist. */
 public final class Bench implements AutoCloseable {
     public static final Duration LIMIT = Duration.ofSeconds(20);
     public static final int ENGINE_TRIES = 3;
@@ -52,25 +52,25 @@ public final class Bench implements AutoCloseable {
     static final Owner OWNER = new Owner(new ClusterId("cluster-1"), NODE);
 
     public final FakeRuntime engine;
-    /** Ports that another process has, and what is said of it. */
+    /** Ports that another process uses, each with its error message. */
     final Map<Integer, String> takenPorts = new ConcurrentHashMap<>();
 
     public final Set<Path> missingPaths = ConcurrentHashMap.newKeySet();
     final SecretFiles files;
     public final TestBootClock clock = new TestBootClock();
-    /** Where programs listen; empty where that cannot be told. */
+    /** The ports that containers listen on; empty if they cannot be determined. */
     public volatile Optional<OpenPorts> openPorts = Optional.empty();
 
     public final AtomicInteger openPortsAsked = new AtomicInteger();
 
     Reporter reporter = new Reporter();
-    /** As far as a node that comes back is concerned. */
+    /** Whether the engine responds, as seen by the stale task barrier. */
     public volatile boolean engineAnswers = true;
 
     public final AtomicInteger engineAsked = new AtomicInteger();
     public Worker worker;
 
-    /** Commands whose terminal is gone: container and process. */
+    /** Commands that were sent a hangup, as container ID and process ID. */
     final List<String> hungUp = new CopyOnWriteArrayList<>();
 
     private final Owner owner;
@@ -85,7 +85,7 @@ public final class Bench implements AutoCloseable {
         this(folder, owner, LIMIT);
     }
 
-    /** {@code patience}: beyond the stop grace, for what a worker that comes back has to end first. */
+    /** {@code patience} is how long a returning worker waits for stale tasks, beyond their stop grace period. */
     public Bench(Path folder, Duration patience) {
         this(folder, OWNER, patience);
     }
@@ -131,7 +131,7 @@ public final class Bench implements AutoCloseable {
                 path -> !missingPaths.contains(path));
     }
 
-    /** The daemon dies and starts again, with nothing in memory. */
+    /** Simulates a daemon restart, which loses all in-memory state. */
     public void restartWorker() {
         worker.close();
         reporter = new Reporter();
@@ -175,7 +175,7 @@ public final class Bench implements AutoCloseable {
 
     public Status awaitMessage(String task, String part) {
         return Await.value(
-                task + " says " + part,
+                task + " reports " + part,
                 LIMIT,
                 () -> status(task).filter(status -> status.message().contains(part)));
     }

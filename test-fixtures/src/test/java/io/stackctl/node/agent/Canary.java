@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A secret that is like nothing else on the machine: wherever its first bytes are found, it leaked. */
+/** A unique random secret. If its first bytes are found anywhere, it has leaked. */
 public final class Canary {
     private static final int SIZE = 64;
     private static final int TELLTALE = 16;
@@ -48,7 +48,7 @@ public final class Canary {
         try (var walk = Files.walk(path)) {
             var files = walk.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
                     .toList();
-            assertThat(files).as("something was looked at below %s", path).isNotEmpty();
+            assertThat(files).as("files checked below %s", path).isNotEmpty();
             assertThat(holding(files)).isEmpty();
         }
     }
@@ -72,7 +72,7 @@ public final class Canary {
         try (var input = new BufferedInputStream(Files.newInputStream(file))) {
             int found = 0;
             for (int next = input.read(); next >= 0; next = input.read()) {
-                // Bytes at random hardly repeat: a mismatch can only begin anew at the first.
+                // Random bytes rarely repeat, so after a mismatch a match can only restart at the first byte.
                 found = (byte) next == bytes[found] ? found + 1 : (byte) next == bytes[0] ? 1 : 0;
                 if (found == TELLTALE) {
                     return true;
@@ -80,7 +80,7 @@ public final class Canary {
             }
             return false;
         } catch (IOException gone) {
-            // Processes end while they are looked at.
+            // Processes may exit while they are being read.
             return false;
         }
     }

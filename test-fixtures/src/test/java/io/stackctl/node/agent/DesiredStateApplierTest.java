@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is on a node's disk when it has confirmed a revision. */
+/** Checks what is on a node's disk once the node has confirmed a revision. */
 class DesiredStateApplierTest {
     private final List<Revision> confirmed = new CopyOnWriteArrayList<>();
     private final Path file;
@@ -40,7 +40,7 @@ class DesiredStateApplierTest {
     private void follow(long... revisions) {
         for (long revision : revisions) {
             follower.follow(picture(revision).build());
-            Await.until("it is confirmed", LIMIT, () -> confirmed.contains(new Revision(revision)));
+            Await.until("the revision is confirmed", LIMIT, () -> confirmed.contains(new Revision(revision)));
         }
     }
 

@@ -129,7 +129,7 @@ class DockerCommandsTest {
 
         docker("start", early);
 
-        Await.until("it is removed", LIMIT, () -> docker("ps", "-aq").isEmpty());
+        Await.until("the container is removed", LIMIT, () -> docker("ps", "-aq").isEmpty());
         assign(idle("t1"));
         assertThat(container("t1", Phase.RUNNING)).isNotEqualTo(early);
     }
@@ -153,7 +153,7 @@ class DockerCommandsTest {
         assign(idle("t1").image(TestImages.ECHO));
         var container = container("t1", Phase.RUNNING);
         Await.until(
-                "it handles SIGTERM",
+                "the container handles SIGTERM",
                 LIMIT,
                 () -> docker("exec", container, "cat", "/www/version").contains("1"));
 
@@ -183,7 +183,7 @@ class DockerCommandsTest {
 
         docker("pause", container);
 
-        Await.until("it is healthy again", LIMIT, () -> {
+        Await.until("the container is healthy again", LIMIT, () -> {
             clock.pass(AgentLimits.PAUSE);
             return docker("inspect", "-f", "{{.State.Status}} {{.State.Health.Status}}", container)
                     .contains("running healthy");

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 public final class Exec {
     private Exec() {}
 
-    /** Both outputs of the script, when it has ended. */
+    /** Waits for the script to exit, and returns its stdout and stderr. */
     public static String run(DockerClient client, String container, String script) {
         var exec = client.execCreateCmd(container)
                 .withCmd("/bin/sh", "-c", script)
@@ -28,7 +28,7 @@ public final class Exec {
                     })
                     .awaitCompletion(30, TimeUnit.SECONDS);
             if (!ended) {
-                throw new AssertionError("the script does not end: " + script);
+                throw new AssertionError("the script timed out: " + script);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

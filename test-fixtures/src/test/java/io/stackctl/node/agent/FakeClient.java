@@ -9,7 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** The client of a command, by hand of the test. */
+/** The client side of an exec command, driven by the test. */
 final class FakeClient implements CommandStream {
     final List<ExecOutput> heard = new CopyOnWriteArrayList<>();
     private final BlockingQueue<Optional<ExecInput>> said = new LinkedBlockingQueue<>();

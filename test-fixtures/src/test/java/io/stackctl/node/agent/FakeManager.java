@@ -24,16 +24,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The other end of an agent's sessions, by hand of the test. */
+/** The manager side of an agent's sessions, driven by the test. */
 final class FakeManager implements ManagerLink {
     final List<AgentMessage> heard = new CopyOnWriteArrayList<>();
     final List<LogChunk> chunks = new CopyOnWriteArrayList<>();
     volatile boolean accepting = true;
-    /** Whether a majority of the managers stands behind this one. */
+    /** Whether a quorum confirms this manager's leadership. */
     volatile boolean confirms = true;
 
     volatile boolean reachable = true;
-    /** How often the agent said that this manager is of an earlier time. */
+    /** How often the agent reported this manager's state as outdated. */
     final AtomicInteger outdated = new AtomicInteger();
 
     final FakeClient client = new FakeClient();
@@ -55,7 +55,7 @@ final class FakeManager implements ManagerLink {
         tell(DesiredNodeStateCodec.toMessage(picture));
     }
 
-    /** {@code precedence}: of the state that it is of. */
+    /** {@code precedence} is that of the cluster state that the desired state comes from. */
     void tell(NodePicture picture, long precedence) {
         tell(DesiredNodeStateCodec.toMessage(picture).setPrecedence(precedence));
     }
@@ -100,7 +100,7 @@ final class FakeManager implements ManagerLink {
     @Override
     public Session open() throws LinkBroken {
         if (!reachable) {
-            throw new LinkBroken("no way");
+            throw new LinkBroken("no connection");
         }
         var queue = new LinkedBlockingQueue<Optional<ManagerMessage>>();
         queue.add(Optional.of(ManagerMessage.newBuilder()
@@ -138,7 +138,7 @@ final class FakeManager implements ManagerLink {
 
             @Override
             public void finish() {
-                // A manager that has heard the last of an agent ends the session.
+                // A manager ends the session once the agent has finished sending.
                 queue.add(Optional.empty());
             }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The processes of an engine without containers: they are there as long as it keeps book of them as running. */
+/** The processes of a fake engine. A process exists as long as the engine lists its container as running. */
 record FakeProcesses(FakeRuntime engine, Supplier<Optional<OpenPorts>> ports, List<String> hungUp)
         implements Processes {
     @Override

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tasks with a lease of 20 s: with the usual grace of 10 s their stop begins 14 s after the last heartbeat. */
+/** Tasks with a 20 s lease. With the default 10 s grace period, they begin to stop 14 s after the last heartbeat. */
 class LeaseTest {
     private static final Duration LEASE = Duration.ofSeconds(20);
 
@@ -72,7 +72,7 @@ class LeaseTest {
                 .isPresent();
     }
 
-    /** The next heartbeat went out after this call, so an earlier one is not what renews. */
+    /** Waits for a heartbeat that was sent after this call, so that the renewal does not come from an earlier one. */
     private void awaitHeartbeat() {
         manager.heard.clear();
         Await.until(
@@ -115,7 +115,7 @@ class LeaseTest {
         assertThat(running("plain")).isTrue();
     }
 
-    /** The clock of the test moves by itself; the keeper waits by the real one. */
+    /** The test clock jumps, but the lease keeper sleeps in real time and must be woken. */
     private void wake() {
         manager.tell(both().build(), both().build());
     }
@@ -142,7 +142,7 @@ class LeaseTest {
         bench.clock.pass(LEASE);
         manager.reachable = false;
         bench.restartWorker();
-        bench.engine.hold(Verb.LIST); // What tidies up has to wait.
+        bench.engine.hold(Verb.LIST); // Block the cleanup.
 
         bench.worker.resume(both().build(), Map.of());
 
@@ -180,7 +180,7 @@ class LeaseTest {
         assertThat(running("leased")).isFalse();
     }
 
-    /** The daemon starts again as a manager whose data is locked: nothing of the node runs but this. */
+    /** Restarts the daemon as a locked manager, which runs nothing on the node except the lease keeper. */
     private LockedLeases lock() throws IOException {
         agent.close();
         bench.worker.close();
@@ -195,7 +195,7 @@ class LeaseTest {
 
     private void awaitKept() {
         Await.until(
-                "both on disk",
+                "both statuses are on disk",
                 LIMIT,
                 () -> kept().filter(kept -> kept.statuses().size() == 2).isPresent());
     }
@@ -212,11 +212,10 @@ class LeaseTest {
     void aLockedManagerStopsTheTaskWhenItsLeaseIsOverAndSaysSoOnceItIsUnlocked() throws IOException {
         runs();
         awaitKept();
-        agent.close(); // First, or a last heartbeat renews the lease at the later time.
+        agent.close(); // Close first, or a final heartbeat would renew the lease at the later time.
         bench.clock.pass(LEASE);
         try (var locked = lock()) {
-            Await.until(
-                    "no task left to look after", LIMIT, () -> locked.tasks().isEmpty());
+            Await.until("no leased task is left", LIMIT, () -> locked.tasks().isEmpty());
         }
         assertThat(running("leased")).isFalse();
         assertThat(running("plain")).isTrue();

@@ -40,7 +40,7 @@ class LocalStateTest {
         disk = new LocalState(file);
     }
 
-    /** What the node has at first, and after each of so many tasks was replaced. */
+    /** Returns the node's initial state, followed by its state after each task replacement. */
     private static List<LocalState.SavedState> history(LargeCluster cluster, int changes) {
         var pictures = Pictures.of(cluster.state());
         var all = new ArrayList<>(List.of(kept(pictures.picture(NODE))));
@@ -117,7 +117,7 @@ class LocalStateTest {
         assertThat(found.stream().distinct()).containsExactlyElementsOf(states.subList(0, 3));
     }
 
-    /** A crash may leave one, and so does a version that knows no journal. */
+    /** A crash may leave such a journal behind, and so may a version without journal support. */
     @Test
     void theJournalOfAnotherFileIsNotRead() throws IOException {
         var states = history(SMALL, 5);

@@ -6,7 +6,7 @@ import io.stackctl.node.docker.Owner;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A node of a test cluster: its agent on a fake engine, whatever the way to its manager. */
+/** A test cluster node: an agent on a fake engine, with any link to its manager. */
 public final class NodeBench implements AutoCloseable {
     private final Bench bench;
     private final Agent agent;
@@ -28,7 +28,7 @@ public final class NodeBench implements AutoCloseable {
         return bench.engine;
     }
 
-    /** The node's daemon stops and says that it leaves for good. */
+    /** Stops the node's daemon and announces that the node is leaving permanently. */
     public void leave() {
         agent.leave();
     }

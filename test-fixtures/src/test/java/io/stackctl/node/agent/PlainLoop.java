@@ -30,8 +30,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The yardstick for starting and replacing many replicas: a loop that sends the agent's own create bodies to an engine, as many at a
- * time as the agent does, and nothing else. No manager, no log, no reports.
+ * The baseline for starting and replacing many replicas. Sends the agent's own create requests to an engine with the
+ * agent's concurrency, but without a manager, Raft log or status reports.
  */
 public final class PlainLoop implements AutoCloseable {
     private static final String NETWORK = "plain-loop";
@@ -48,7 +48,7 @@ public final class PlainLoop implements AutoCloseable {
         this.files = SecretFiles.at(folder, mount);
     }
 
-    /** Makes the network, makes and starts the containers, and tells how long that took. */
+    /** Creates the network, creates and starts the containers, and returns the elapsed time. */
     public Duration start(int replicas, String image) throws Exception {
         var picture = picture(replicas, image);
         long begin = System.nanoTime();
@@ -65,7 +65,7 @@ public final class PlainLoop implements AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - begin);
     }
 
-    /** Starts the containers, and tells how long it takes to replace them by others, two at a time. */
+    /** Starts the containers, and returns how long it takes to replace them, two at a time. */
     public Duration update(int replicas, String image, boolean stopFirst) throws Exception {
         var _ = start(replicas, image);
         var old = runtime.containers().iterator();
@@ -120,7 +120,7 @@ public final class PlainLoop implements AutoCloseable {
             return runtime.create(ContainerDefinitions.of(task, owner, networks, binds, template))
                     .container();
         }
-        throw new IllegalStateException("a task without secrets waits for one: " + placed);
+        throw new IllegalStateException("a task without secrets is waiting for a secret: " + placed);
     }
 
     private static void finish(Future<?> start) throws Exception {
@@ -131,7 +131,7 @@ public final class PlainLoop implements AutoCloseable {
         }
     }
 
-    /** Takes containers and network away again. */
+    /** Removes the containers and the network. */
     @Override
     public void close() throws IOException {
         try {

@@ -30,8 +30,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A whole cluster of one node in this process: a manager over a log in memory, and an agent on a fake engine, with the
- * real protocol between them.
+ * A single-node cluster in this process: a manager with an in-memory log and an agent on a fake engine, using the real
+ * protocol.
  */
 public final class ProcessCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -45,14 +45,17 @@ public final class ProcessCluster implements AutoCloseable {
     private final Server server;
     private final Path folder;
     private Agent agent;
-    /** The worker stays, so a later agent takes up nothing that an earlier one kept. */
+    /**
+     * Gives each agent its own state file. The worker keeps running, so a later agent must not load what an earlier one
+     * saved.
+     */
     private int agents;
 
     public ProcessCluster(Path folder) throws Exception {
         this(folder, (_, _) -> Optional.empty());
     }
 
-    /** {@code registry}: whom the manager asks for digests. */
+    /** The manager resolves image digests with {@code registry}. */
     public ProcessCluster(Path folder, ImageDigests.Registry registry) throws Exception {
         manager = new ControlPlane(
                 store, Peers.none(Bench.NODE), new ImageDigests(registry), Optional::empty, fatal::complete);
@@ -92,7 +95,7 @@ public final class ProcessCluster implements AutoCloseable {
                         .anyMatch(node -> node.status().state() == wanted));
     }
 
-    /** The node's daemon ends for good, and the manager knows it; containers run on. */
+    /** Stops the node's daemon permanently and waits for the manager to notice. Containers keep running. */
     public void loseNode() {
         agent.leave();
         awaitNode(Node.State.DOWN);
@@ -111,7 +114,7 @@ public final class ProcessCluster implements AutoCloseable {
         return started;
     }
 
-    /** The node's session ends as when its daemon stops, and a new one begins. */
+    /** Ends the node's session as a daemon shutdown does, and opens a new one. */
     public void restartAgent() throws IOException {
         stopAgent();
         resumeAgent();
@@ -125,7 +128,7 @@ public final class ProcessCluster implements AutoCloseable {
         agent = startAgent();
     }
 
-    /** Another manager leads for a moment. */
+    /** Simulates another manager being the leader for a moment. */
     public void loseLead() {
         store.follow();
         store.lead();

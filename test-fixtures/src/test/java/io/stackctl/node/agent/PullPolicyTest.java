@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When an agent asks the registry for an image. {@code app:1} is on the node, {@code app:2} is not. */
+/** Checks when an agent pulls an image. {@code app:1} is on the node, {@code app:2} is not. */
 class PullPolicyTest {
     @TempDir
     Path folder;
@@ -66,7 +66,9 @@ class PullPolicyTest {
         bench.awaitMessage("t2", "pulling image app:1");
         bench.engine.release(Verb.PULL);
         bench.await("t2", Phase.RUNNING);
-        assertThat(bench.engine.starts("t1")).as("what runs is left alone").isEqualTo(1);
+        assertThat(bench.engine.starts("t1"))
+                .as("the running task is not restarted")
+                .isEqualTo(1);
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** One connection to a port of this machine, on which answers come slowly. */
+/** Relays one connection to a local port and throttles the responses. */
 public final class SlowLink implements AutoCloseable {
     private static final int TICK_MILLIS = 50;
 
@@ -35,7 +35,7 @@ public final class SlowLink implements AutoCloseable {
                     () -> some(server, client), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
             client.getInputStream().transferTo(server.getOutputStream());
         } catch (IOException _) {
-            // One of the two has gone.
+            // One side has disconnected.
         }
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A command in a container, between an engine and a client of the managers. */
+/** Relays an exec command between an engine and a client of the managers. */
 class TaskCommandsTest {
     @TempDir
     private Path folder;
@@ -69,7 +69,7 @@ class TaskCommandsTest {
         manager.client.say(ExecInput.newBuilder().setInput(ByteString.copyFromUtf8("hello")));
         heard(2);
         manager.client.go();
-        Await.until("the command is told", Bench.LIMIT, () -> !bench.hungUp.isEmpty());
+        Await.until("the command receives a hangup", Bench.LIMIT, () -> !bench.hungUp.isEmpty());
         assertThat(bench.hungUp).allSatisfy(told -> assertThat(told).endsWith(" 4711"));
     }
 

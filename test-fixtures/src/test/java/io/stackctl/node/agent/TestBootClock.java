@@ -3,7 +3,7 @@ package io.stackctl.node.agent;
 import io.stackctl.node.agent.process.BootClock;
 import java.time.Duration;
 
-/** A machine's clock that tests move. */
+/** A boot clock that tests advance manually. */
 public final class TestBootClock implements BootClock {
     private String boot = "first";
     private Duration uptime = Duration.ofMinutes(10);
@@ -22,7 +22,7 @@ public final class TestBootClock implements BootClock {
         uptime = uptime.plus(time);
     }
 
-    /** It has run for longer than before. */
+    /** Simulates a reboot, after which the uptime is higher than before. */
     synchronized void reboot() {
         boot += " again";
         uptime = uptime.multipliedBy(2);

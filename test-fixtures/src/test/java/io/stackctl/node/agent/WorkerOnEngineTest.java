@@ -184,7 +184,7 @@ class WorkerOnEngineTest {
                 .with(task("t1").image(TestImages.IDLE).on("front", "10.117.1.10"))
                 .with(task("t2").image(TestImages.IDLE).on("front", "10.117.1.11")));
         Await.until(
-                "t2 says that no engine answers",
+                "t2 reports that the engine is unreachable",
                 LIMIT,
                 () -> status("web", "t2")
                         .filter(status ->
@@ -218,7 +218,7 @@ class WorkerOnEngineTest {
         assertThat(run(running, "echo x > /run/secrets/password || echo refused"))
                 .contains("refused");
         assertThatThrownBy(() -> canary.assertAbsentFrom(secrets))
-                .as("it is found where it is")
+                .as("the canary is found in the secrets directory")
                 .isInstanceOf(AssertionError.class);
         canary.assertAbsentFrom(engine.dataRoot());
         canary.assertAbsentFromProcesses();
@@ -234,9 +234,9 @@ class WorkerOnEngineTest {
                 .on("front", "10.117.1.10");
         follow(picture(1).network("front", "10.117.1.0/24").with(task));
         var container = await("t1", Phase.RUNNING).container().orElseThrow();
-        // The shell's second process comes after it has said what a signal does.
+        // The shell starts its second process after it has installed the signal handler.
         Await.until(
-                "it heeds signals",
+                "the signal handler is installed",
                 LIMIT,
                 () -> engine.client().topContainerCmd(container).exec().getProcesses().length == 2);
 

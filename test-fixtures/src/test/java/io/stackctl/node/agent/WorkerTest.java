@@ -164,7 +164,7 @@ class WorkerTest {
         }
 
         bench.follow(picture);
-        Await.until("four wait in the engine", Bench.LIMIT, () -> bench.engine.held(Verb.START) == 4);
+        Await.until("four starts are pending in the engine", Bench.LIMIT, () -> bench.engine.held(Verb.START) == 4);
 
         bench.engine.release(Verb.START);
         for (int i = 0; i < 10; i++) {
@@ -207,7 +207,7 @@ class WorkerTest {
                         new FileReference("db_password", Optional.empty(), "password", id("uid"), id("gid"), 0440));
     }
 
-    /** Only root may give files away: everybody else keeps them. */
+    /** Returns the current user's ID, because only root may change a file's owner. */
     private String id(String which) {
         try {
             return Files.getAttribute(folder, "unix:" + which).toString();

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The kernel's own table, which the program {@code conntrack} fills and shows. Each connection is known here by its client's port. */
+/**
+ * Tests against the kernel's connection tracking table, which the {@code conntrack} program fills and lists. Each
+ * connection is identified by its client port.
+ */
 @Tag("e2e")
 class ConnectionTableTest {
     private static final String ASKED = "192.0.2.1";
@@ -165,7 +168,7 @@ class ConnectionTableTest {
         assertThat(remembered()).containsExactly(3, 5, 6, 7);
     }
 
-    /** The list has many parts, and shrinks while it is read. */
+    /** The listing spans many messages, and the table shrinks while it is read. */
     @Test
     void thousandsAreForgottenAmongOthers() throws IOException {
         rememberMany(IntStream.rangeClosed(1, 7_000).mapToObj(port -> stream(port, "10.5.1." + port % 7)));
@@ -177,7 +180,7 @@ class ConnectionTableTest {
         assertThat(remembered()).hasSize(1_000).allMatch(port -> port % 7 == 0);
     }
 
-    /** Clients use their ports again. All others of the list have ended meanwhile, which is no fault. */
+    /** Clients reuse their ports. All other listed connections have ended in the meantime, which is not an error. */
     @Test
     void aConnectionThatBeganSinceTheListWasReadLivesOn() throws IOException {
         int many = KernelConnections.REMOVED_AT_ONCE;
@@ -196,7 +199,7 @@ class ConnectionTableTest {
         assertThat(remembered()).containsExactly(1);
     }
 
-    /** Else each change of a service would have all connections of a busy machine pass through the daemon. */
+    /** Otherwise every service change would make the daemon read all connections of a busy host. */
     @Test
     void theKernelListsNoMoreThanIsAskedFor() throws IOException {
         remember(stream(1, GONE), connection("udp", 2, ASKED, 53, GONE), connection("udp", 3, ASKED, 54, OTHER));
@@ -229,7 +232,7 @@ class ConnectionTableTest {
                 .containsExactly("5.16.0", "6.1.0-18", "10.0");
     }
 
-    /** A process that has connections forgotten twice, and says when it is through. */
+    /** A process that deletes connection entries twice and then prints the result. */
     static final class Node {
         private Node() {}
 

@@ -62,8 +62,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * A manager over a log in memory, with one node whose engine does at once what it is told: images named {@code bad} fail,
- * those named {@code hangs} never come up, all others run. Clients reach it over a channel within the process.
+ * A manager with an in-memory log and one node whose tasks change state immediately. Images named {@code bad} fail,
+ * images named {@code hangs} never finish starting, and all others run. Clients connect over an in-process channel.
  */
 public final class ControlWorld implements AutoCloseable {
     public static final Duration LIMIT = Duration.ofSeconds(20);
@@ -79,7 +79,7 @@ public final class ControlWorld implements AutoCloseable {
     private final Server server;
     private final ManagedChannel channel;
     private final Thread engine;
-    /** Tasks stop only when this is off. */
+    /** While true, tasks do not stop. */
     private volatile boolean clinging;
 
     /** Fails on {@link #close} if the manager has contained a bug. */
@@ -168,13 +168,13 @@ public final class ControlWorld implements AutoCloseable {
     private void join() throws InterruptedException {
         var description = NodeBuilder.node("host", 8L << 30, Instant.EPOCH).description();
         loop.tell(new Message.Joined(NODE, 1, description, "192.0.2.1"));
-        // Tests compare states; the node's own news must not come between.
+        // Tests compare states, so the node's own updates must not arrive in between.
         until(
-                "the node in service",
+                "the node accepts tasks",
                 state -> state.nodes().get(NODE).filter(Node::takesNewTasks).isPresent());
     }
 
-    /** The manager's end of a session with the node, whose other end is the test. */
+    /** Returns the manager side of a session with the node. The test plays the agent. */
     public AgentSession session(Outbox<ManagerMessage> outbox, boolean takesPieces) {
         return new AgentSession(
                 new AgentSession.Peer(NODE, true, takesPieces, true, true, LogFormat.HIGHEST),
@@ -185,7 +185,7 @@ public final class ControlWorld implements AutoCloseable {
                 _ -> Optional.empty());
     }
 
-    /** Another machine joins; nothing is heard of it. */
+    /** Adds a node that joins but never opens a session. */
     public void addNode(String id) throws Exception {
         var join = new JoinNode(
                 new RequestId("join-" + id),
@@ -198,7 +198,7 @@ public final class ControlWorld implements AutoCloseable {
         var _ = Replies.await(loop.ask(join));
     }
 
-    /** A channel of its own, as each process of a user has one. */
+    /** Opens a separate channel, as each CLI process has. */
     ManagedChannel client() {
         return InProcessChannelBuilder.forName(name).build();
     }
@@ -211,12 +211,12 @@ public final class ControlWorld implements AutoCloseable {
         return publisher.state();
     }
 
-    /** Waits for it. */
+    /** Waits until the state meets the condition. */
     public void until(String what, Predicate<ClusterState> condition) {
         Await.until(what, LIMIT, () -> condition.test(state()));
     }
 
-    /** Tasks stay as they are when they shall stop, until {@code false}. */
+    /** Keeps tasks from stopping until this is called with {@code false}. */
     void cling(boolean on) throws InterruptedException {
         clinging = on;
         if (!on) {
@@ -224,7 +224,7 @@ public final class ControlWorld implements AutoCloseable {
         }
     }
 
-    /** Another manager leads, and then this one again, of which nobody's memory is left. */
+    /** Loses and regains leadership, which discards the leader's in-memory state. */
     void changeLeader() throws InterruptedException {
         store.follow();
         store.lead();

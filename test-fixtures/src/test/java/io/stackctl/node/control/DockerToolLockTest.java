@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Docker's own tool deploys a stack call by call; each call is a write of that stack. */
+/** The Docker CLI deploys a stack with several calls, and each call counts as a write to that stack. */
 final class DockerToolLockTest {
     private ControlWorld world;
     private ClusterClient client;

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Holds the loop in the middle of a turn, so that what is asked meanwhile waits for the next one. */
+/** Blocks the control loop in the middle of a turn, so that requests made meanwhile wait for the next turn. */
 public final class Gate implements Request<String>, AutoCloseable {
     private static final long LIMIT_SECONDS = 20;
 
@@ -30,7 +30,7 @@ public final class Gate implements Request<String>, AutoCloseable {
         opened.countDown();
     }
 
-    /** Does something on the loop's thread when the gate's own transaction is in the log. */
+    /** Opens the gate, and runs the action on the loop's thread once the gate's own transaction is in the log. */
     public void openAfter(Runnable action) {
         var _ = outcome.thenRun(action);
         opened.countDown();

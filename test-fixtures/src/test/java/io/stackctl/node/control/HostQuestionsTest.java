@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which deploys ask an agent about its ports. This one never answers. */
+/** Checks which deploys query an agent about its ports. The agent in this test never responds. */
 final class HostQuestionsTest {
     private final List<ManagerMessage> heard = new CopyOnWriteArrayList<>();
 
@@ -52,7 +52,7 @@ final class HostQuestionsTest {
                         .deploy(request().setInheritsPorts(inherits).build());
 
                 Await.until(
-                        "the port is told",
+                        "the agent receives the port",
                         ControlWorld.LIMIT,
                         () -> heard.stream()
                                 .anyMatch(message -> message.getAssignments().getFrontendsCount() > 0));

@@ -30,9 +30,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an agent may say, whatever it was made of. */
+/** Checks that the manager limits oversized messages from an agent. */
 final class HostileAgentTest {
-    /** The wide character lies across the place where the text is cut. */
+    /** A surrogate pair spans the position where the text is truncated. */
     private static final String LONG = "x".repeat(Limits.MESSAGE_LENGTH - 2) + "\uD83D\uDE00".repeat(1000);
 
     @Test
@@ -81,7 +81,7 @@ final class HostileAgentTest {
             } finally {
                 channel.shutdownNow();
             }
-            // The node's own agent goes on telling of its networks.
+            // The node's real agent keeps reporting its networks.
             assertThat(cluster.state()
                             .nodes()
                             .values()

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** On a node where every port is taken. */
+/** Checks ports on a node where every port is in use. */
 final class PortCheckTest {
     private final AtomicInteger questions = new AtomicInteger();
     private final HostSurvey survey = new HostSurvey(this::answer);
@@ -78,7 +78,7 @@ final class PortCheckTest {
     @Test
     void tasksThatStillStopHoldTheirPortsForTheCluster() throws Exception {
         deploy("first", host("web"));
-        world.until("it runs", state -> state.tasks().values().anyMatch(task -> task.phase() == Phase.RUNNING));
+        world.until("a running task", state -> state.tasks().values().anyMatch(task -> task.phase() == Phase.RUNNING));
         world.cling(true);
         deploy("second", service("web"));
         assertThat(check(mesh("other"))).isEmpty();

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logins to registries on their way from a client over the state to the engine of a node. */
+/** Follows registry credentials from a client through the cluster state to a node's engine. */
 class RegistryLoginsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String REGISTRY = "private.example:5000";
@@ -52,7 +52,7 @@ class RegistryLoginsTest {
     private Path folder = Path.of("");
 
     private final RegistryLogin login = login("name:" + UUID.randomUUID());
-    /** With what the digest of an image was asked for last. */
+    /** The credentials used for the latest digest lookup of each image. */
     private final ConcurrentMap<String, Optional<RegistryLogin>> asked = new ConcurrentHashMap<>();
 
     private ProcessCluster cluster;
@@ -91,7 +91,7 @@ class RegistryLoginsTest {
 
         assertThat(reply.getWarningsList()).isEmpty();
         assertThat(asked).containsEntry(APP, Optional.of(login));
-        // It writes files anew while it runs.
+        // A running agent rewrites its files.
         cluster.stopAgent();
         assertThat(filesWith(login.encoded())).isEmpty();
         assertThat(cluster.state().toString()).doesNotContain(login.encoded());

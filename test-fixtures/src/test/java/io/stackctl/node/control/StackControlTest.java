@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Deploying, reviewing, going back and removing, as clients do it: through the manager's door, over the real loop. */
+/** Deploys, plans, rolls back and removes stacks as clients do: through the manager's API and the real control loop. */
 final class StackControlTest {
     private ControlWorld world;
 
@@ -116,7 +116,7 @@ final class StackControlTest {
 
         assertThat(image()).isEqualTo("app:1");
         world.until(
-                "the note on the revision",
+                "the revision results",
                 _ -> results()
                         .equals(List.of(
                                 StackRevision.Result.SETTLED,
@@ -181,7 +181,9 @@ final class StackControlTest {
         assertThat(reply.getStackRevision()).isEqualTo(1);
         assertThat(world.state().stacks().get(dying.id())).isPresent();
         world.cling(false);
-        world.until("the old one's end", state -> state.stacks().get(dying.id()).isEmpty());
+        world.until(
+                "the old stack is removed",
+                state -> state.stacks().get(dying.id()).isEmpty());
         assertThat(phase(world.state())).isEqualTo(StackPhase.SETTLED);
         assertThat(world.state().services().size()).isEqualTo(1);
     }
@@ -191,7 +193,7 @@ final class StackControlTest {
         settled("app:1");
         world.cling(true);
         world.control().deploy(request("bad:1").build());
-        world.until("a start of it", state -> phase(state) == StackPhase.ROLLING);
+        world.until("the rolling update starts", state -> phase(state) == StackPhase.ROLLING);
         world.changeLeader();
         world.cling(false);
         world.until("the rollback", state -> phase(state) == StackPhase.ROLLED_BACK);
@@ -233,7 +235,7 @@ final class StackControlTest {
                         .build());
     }
 
-    /** A service for each image. */
+    /** Builds a request with one service per image. */
     private static DeployRequest.Builder request(String... images) {
         var names = List.of("demo_web", "demo_worker");
         var services = java.util.stream.IntStream.range(0, images.length)

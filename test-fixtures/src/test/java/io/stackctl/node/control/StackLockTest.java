@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Clients that change one stack at the same time, each over a connection of its own. */
+/** Clients that change one stack concurrently, each over its own connection. */
 final class StackLockTest {
     private static final List<String> DEMO = List.of("demo");
 
@@ -48,7 +48,7 @@ final class StackLockTest {
         CompletableFuture<StackLock> second;
         try (var _ = lock(client(), "ann")) {
             second = inBackground(client(), "bob", heard);
-            Await.until("word of who has it", ControlWorld.LIMIT, () -> !heard.isEmpty());
+            Await.until("the lock holder is reported", ControlWorld.LIMIT, () -> !heard.isEmpty());
             assertThat(heard.getFirst().toString()).contains("stack demo is locked by ann (deploy) since ");
             assertThat(second).isNotDone();
         }
@@ -115,7 +115,7 @@ final class StackLockTest {
             Await.until("the lock", ControlWorld.LIMIT, this::isLocked);
             assertThat(ann.removeStacks(DEMO, lock).notFound()).containsExactly("demo");
         }
-        Await.until("the end of it", ControlWorld.LIMIT, () -> !isLocked());
+        Await.until("the lock is released", ControlWorld.LIMIT, () -> !isLocked());
     }
 
     private boolean isLocked() {
@@ -123,7 +123,7 @@ final class StackLockTest {
             assertThat(probe).isNotNull();
             return false;
         } catch (ClusterException failure) {
-            // The probe before this one may still be on its way out.
+            // The previous probe may still be releasing the lock.
             return failure.reason() == ClusterException.Reason.LOCKED
                     && String.valueOf(failure.getMessage()).contains("locked by ann");
         } catch (InterruptedException e) {

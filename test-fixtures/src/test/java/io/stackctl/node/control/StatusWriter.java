@@ -5,7 +5,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.node.control.api.Listings;
 import io.stackctl.wire.proto.StackStatusMessage;
 
-/** What a manager with that state tells who waits, for tests in other packages. */
+/** Builds the status that a manager sends to waiting clients, for tests in other packages. */
 public final class StatusWriter {
     private StatusWriter() {}
 
@@ -13,7 +13,7 @@ public final class StatusWriter {
         return new Listings(state).status(name, false);
     }
 
-    /** The same of one service by itself. */
+    /** Returns the status of a single service. */
     public static StackStatusMessage service(ClusterState state, Service service) {
         return new Listings(state).serviceStatus(service.name(), service.id());
     }

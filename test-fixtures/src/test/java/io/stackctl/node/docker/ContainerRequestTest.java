@@ -195,7 +195,7 @@ class ContainerRequestTest {
                 """));
     }
 
-    /** A file without the container's label is one that SELinux keeps it from. */
+    /** SELinux denies a container access to files without the container's label. */
     @Test
     void anEngineWithSelinuxLabelsOurFilesAndNoOthers() {
         var order = order(
@@ -230,7 +230,7 @@ class ContainerRequestTest {
 
         assertThat(host.path("Dns")).hasToString("[\"10.0.1.1\"]");
         assertThat(host.path("DnsOptions"))
-                .as("replace the host's, which may have ndots")
+                .as("overrides the host's options, which may include ndots")
                 .hasToString("[\"attempts:5\"]");
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the node works out about an engine because its API does not tell, against a real one. */
+/** Checks against a real engine what the node must infer because the Engine API does not report it. */
 @Tag("e2e")
 class EngineChoicesTest {
     private static final NodeId NODE = new NodeId("node-1");

@@ -15,7 +15,7 @@ import java.net.URI;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A machine that joins or restores a cluster anew, whose engine still runs what it ran as another node. */
+/** A host joins or restores a cluster while its engine still runs containers from its previous node identity. */
 @Tag("e2e")
 class FormerNodeTest {
     private static final NodeId FORMER = new NodeId("node-1");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a real engine and a real registry speak of logins. */
+/** Checks how a real engine and a real registry report authentication errors. */
 @Tag("e2e")
 class PrivateImagesTest {
     private static final Owner OWNER = new Owner(new ClusterId("c"), new NodeId("n"));

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What {@code swarm join} says of the ways that a manager has tried out for it. */
+/** Checks what {@code swarm join} reports about the network paths that a manager tested for it. */
 class JoinConnectivityCheckTest {
     private static final String SELF = "new";
 
@@ -75,7 +75,10 @@ class JoinConnectivityCheckTest {
         return reply.build();
     }
 
-    /** {@code replies}: the manager's, in turn, and the last for ever; one without any does not know the call. */
+    /**
+     * The manager sends {@code replies} in order and then repeats the last one. Without any, it does not implement the
+     * RPC.
+     */
     private Optional<String> warning(boolean others, ProbeNodesReply... replies) throws Exception {
         var manager = new AgentsGrpc.AgentsImplBase() {
             @Override

@@ -48,7 +48,7 @@ class NodeChannelsTest {
                 folder.resolve("peers"));
     }
 
-    /** What the state says of this manager is from before it moved, and only the others can tell it anything newer. */
+    /** The state still has this manager's address from before it moved, and only the other managers can update it. */
     @Test
     void aManagerWithoutAFixedAddressLeavesItToTheOthersToSeeWhereItIs() throws Exception {
         try (var moved = channels(() -> Optional.of("192.0.2.3:2377"))) {
@@ -73,7 +73,10 @@ class NodeChannelsTest {
         }
     }
 
-    /** Managers that were restarted all at once knew nobody: the state with their addresses comes from a leader. */
+    /**
+     * Managers that all restart at once need saved addresses, because the state with their addresses comes from a
+     * leader.
+     */
     @Test
     void aManagerThatStartsFindsTheOthersBeforeItKnowsAnyState() throws Exception {
         var authority = Authority.create(Instant.now());

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A tool of before gets answers that it can read, and one of today gets all. */
+/** An older CLI gets responses that it can read, and a current CLI gets all fields. */
 class ResponseFieldFilterTest {
     private static final class Answering extends ControlGrpc.ControlImplBase {
         @Override

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A node has the same tasks and published ports in a cluster that is ten times larger, and one task of another node changes. */
+/**
+ * Compares the cost of a remote task change on a node with the same tasks and published ports in a cluster ten times
+ * larger.
+ */
 class ChangeCostTest {
     private static final int TASKS = 10;
     private static final Serving IN = new Serving.In(new Revision(1));

@@ -12,7 +12,7 @@ class ClientPathFileTest {
     @TempDir
     private Path folder;
 
-    /** Whatever the machine's firewall is by then. */
+    /** The saved choice applies even if the host's firewall has changed since. */
     @Test
     void whatWasDecidedOnceStaysUntilTheOperatorChangesIt() throws IOException {
         var file = folder.resolve("agent/published-ports");

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What names answer to who asks for IPv6 addresses. There are three machines, with one task each: this one has 10.1.0.1, and the third gives its
- * containers IPv4 addresses alone.
+ * Checks the responses to IPv6 address queries. There are three nodes with one task each. The local task has 10.1.0.1,
+ * and the third node gives its containers only IPv4 addresses.
  */
 class Ipv6NamesTest {
     private static final NetworkId SHOP = new NetworkId("shop");
@@ -124,12 +124,12 @@ class Ipv6NamesTest {
     void aNameAnswersWhatCanBeReached(String name, String answer) {
         assertThat(ipv6(names(true, "fd00:7::/64"), name)).isEqualTo(answer);
         assertThat(ipv6(names(false, "fd00:7::/64"), name))
-                .as("without IPv6 here")
+                .as("without IPv6 on this node")
                 .isEmpty();
-        assertThat(ipv6(names(true, ""), name)).as("on a network without").isEmpty();
+        assertThat(ipv6(names(true, ""), name)).as("on a network without IPv6").isEmpty();
     }
 
-    /** Whoever started it may have chosen any address for it. */
+    /** The user who started the container may have chosen any address for it. */
     @Test
     void aContainerThatHasJoinedIsReachedByIpv4() {
         assertThat(ipv6(names(true, "fd00:7::/64"), "visitor")).isEmpty();

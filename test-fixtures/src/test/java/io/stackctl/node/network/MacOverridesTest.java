@@ -35,7 +35,7 @@ class MacOverridesTest {
         hardware.follow(with("new"));
         assertThat(told.getLast()).isEmpty();
         hardware.seen(List.of(), OLD);
-        assertThat(told.getLast()).as("a late word of the engine").isEmpty();
+        assertThat(told.getLast()).as("after a late report from the engine").isEmpty();
     }
 
     @Test

@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Until containers of different nodes reach each other, a node serves what leads to its own tasks. */
+/** Until containers on different nodes can reach each other, a node routes only to its own tasks. */
 final class NodeNetworkTest {
     private static final AssignmentBuilder HERE = task("here").on("shop", "10.1.0.2");
     private static final AssignmentBuilder ELSEWHERE = task("elsewhere").on("shop", "10.1.0.3");
@@ -71,7 +71,7 @@ final class NodeNetworkTest {
                 .build());
         assertThat(served()).containsExactly(own);
 
-        // The task here goes in a rolling update: from now on clients are to try the other node.
+        // A rolling update removes the local task, so clients must now try the other node.
         network.follow(picture().with(HERE).serving(own, ELSEWHERE).build());
         assertThat(served()).isEmpty();
     }

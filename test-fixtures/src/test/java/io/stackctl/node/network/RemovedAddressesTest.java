@@ -26,7 +26,7 @@ class RemovedAddressesTest {
         return Ipv4Address.parse(text).orElseThrow();
     }
 
-    /** {@code tasks}: address to the node that has it. */
+    /** {@code tasks} maps each task address to the address of its node. */
     static NodePicture picture(Map<String, String> tasks, String... down) {
         var endpoints = Table.<Ipv4Address, String>empty();
         for (var task : new TreeMap<>(tasks).entrySet()) {

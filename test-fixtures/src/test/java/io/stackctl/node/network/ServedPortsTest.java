@@ -36,7 +36,7 @@ class ServedPortsTest {
         return ports.rules(held ? all : Set.of(), direct, forwarding).getFirst();
     }
 
-    /** The engine gives a container its way to the world by the first network by name that is not internal. */
+    /** The engine sets a container's default route through its first non-internal network, in name order. */
     @Test
     void clientsAreLedToTheAddressByWhichTheTaskAnswersThem() {
         var web =
@@ -58,11 +58,12 @@ class ServedPortsTest {
         var web = task("web").on("front", "10.1.0.2");
         var picture = picture().with(web).serving(80, web).build();
         assertThat(rules(picture, false, true).asked()).isEmpty();
-        // What other nodes pass on comes to another address, and concerns nobody here.
+        // Traffic that other nodes forward arrives at a different address, so it does not conflict with the local
+        // program.
         assertThat(rules(picture, false, true).passed()).hasSize(1);
     }
 
-    /** Whoever passes it on may hear much later that the last task here has gone. */
+    /** The forwarding node may learn much later that the last local task is gone. */
     @Test
     void whatOthersPassOnGoesToAnotherNodeOnceNoTaskIsLeftHere() {
         var web = task("web").on("front", "10.1.0.2");
@@ -84,7 +85,7 @@ class ServedPortsTest {
         assertThat(rules(picture, true, true).asked()).hasSize(1);
     }
 
-    /** The daemon's socket is asked by everybody, and by other nodes at this node's address on the transit. */
+    /** All clients connect to the daemon's socket. Other nodes use this node's transit address. */
     @Test
     void anEngineThatLetsNothingPassLeavesEverythingToTheProxy() {
         var web = task("web").on("front", "10.1.0.2");
@@ -92,7 +93,7 @@ class ServedPortsTest {
         var rules = rules(picture, true, true, Forwarding.NONE);
         assertThat(rules.asked()).isEmpty();
         assertThat(rules.passed()).hasToString("[198.19.0.1 . 80]");
-        // The port is somebody else's: nothing of ours may come there.
+        // Another program owns the port, so cluster traffic must not be sent to it.
         assertThat(rules(picture, false, true, Forwarding.NONE).passed()).isEmpty();
     }
 
@@ -119,7 +120,7 @@ class ServedPortsTest {
         assertThat(rules(inside, true, true, Forwarding.MARKED).passed()).hasToString("[198.19.0.1 . 80]");
     }
 
-    /** Others have told the address already when they pass a connection on: it may go to the task as it is. */
+    /** A forwarding node has already sent the client's address, so its connection can go to the task unchanged. */
     @Test
     void aPortWhoseTasksAreToldTheClientsAddressIsServedByTheProxy() {
         var web = task("web").on("front", "10.1.0.2");
@@ -195,7 +196,7 @@ class ServedPortsTest {
         var holding = picture.with(picture.zones(), List.of(told));
         assertThat(rules(holding, true, true).waiting()).containsExactly(new Target(service, 80));
         assertThat(rules(holding, false, true).waiting())
-                .as("somebody else has the socket")
+                .as("another program owns the socket")
                 .isEmpty();
     }
 

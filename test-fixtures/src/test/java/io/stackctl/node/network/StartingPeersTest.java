@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Who reaches a task that is not healthy yet. */
+/** Checks which clients can reach a task that is not healthy yet. */
 class StartingPeersTest {
     private final SharedNetwork network = new SharedNetwork();
     private final Task ofStack = network.put(healthy(network.start(network.create(spec("shop_client", "")), 1, 0)));

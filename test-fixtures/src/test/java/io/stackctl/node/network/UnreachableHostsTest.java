@@ -31,13 +31,13 @@ class UnreachableHostsTest {
         return answers;
     }
 
-    /** Its daemon alone may be away: what is open there goes on. */
+    /** If only the daemon is down, open connections to the node keep working. */
     @Test
     void connectionsToALostNodeEndOnceItsMachineDoesNotAnswer() {
         machines.look(picture(TASKS, "198.19.0.2"));
-        Await.until("it is asked", LIMIT, () -> asked.get() == 1);
+        Await.until("the host is probed", LIMIT, () -> asked.get() == 1);
         answers = false;
-        Await.until("it is asked again", LIMIT, () -> {
+        Await.until("the host is probed again", LIMIT, () -> {
             machines.look(picture(TASKS, "198.19.0.2"));
             return !told.isEmpty();
         });
@@ -50,9 +50,9 @@ class UnreachableHostsTest {
         for (int times = 1; times <= 2; times++) {
             int already = times;
             machines.look(picture(TASKS, "198.19.0.2"));
-            Await.until("it is told", LIMIT, () -> told.size() == already);
+            Await.until("the host is reported", LIMIT, () -> told.size() == already);
             machines.look(picture(TASKS));
-            Await.until("it is back", LIMIT, machines::isIdle);
+            Await.until("the host is back", LIMIT, machines::isIdle);
         }
         assertThat(asked).hasValue(2);
     }

@@ -10,7 +10,10 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A host with a bridge of ours and one of virtual machines, whose packets its firewall would drop if it saw them. */
+/**
+ * A host with a cluster bridge and a bridge for virtual machines, whose packets the host firewall would drop if it saw
+ * them.
+ */
 @Tag("e2e")
 class BridgeFilterTest {
     private static final String OF_ALL_BRIDGES = "/proc/sys/net/bridge/bridge-nf-call-iptables";
@@ -27,7 +30,7 @@ class BridgeFilterTest {
         return "'" + String.join("' '", Commands.java(main)) + "'";
     }
 
-    /** A process on the host, for it reads and writes that one's /sys. */
+    /** Runs as a process on the simulated host, because it reads and writes that host's /sys. */
     static final class Node {
         private Node() {}
 
@@ -42,7 +45,7 @@ class BridgeFilterTest {
         }
     }
 
-    /** One from whose bridge somebody takes the service's address, before it looks as a daemon does every few seconds. */
+    /** Removes the virtual IP from the bridge, and then runs the check that a daemon runs every few seconds. */
     static final class RobbedNode {
         private RobbedNode() {}
 

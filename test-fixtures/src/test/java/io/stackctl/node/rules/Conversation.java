@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** A connection, or a client's datagrams from one port, over which a test says something now and then. */
+/** A TCP connection, or UDP datagrams from one client port, that a test sends lines over. */
 final class Conversation implements AutoCloseable {
     private final Process process;
     private final BufferedWriter said;
@@ -22,12 +22,14 @@ final class Conversation implements AutoCloseable {
         }
     }
 
-    /** The answer to a line: the container's name and what it sees of the client, or that the connection has ended. */
+    /**
+     * Sends a line. Returns the container's name and the client address that it sees, or that the connection has ended.
+     */
     String say() {
         return say("x");
     }
 
-    /** The same for a line that means something to {@code peer.pl}. */
+    /** Like {@link #say()}, but sends a line that {@code peer.pl} interprets as a command. */
     String say(String line) {
         try {
             said.write(line + "\n");

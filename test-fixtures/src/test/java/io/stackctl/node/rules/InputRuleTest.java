@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The place of our rule among those of a machine's operator. */
+/** Checks the position of the stackctl rule among the operator's rules. */
 @Tag("e2e")
 class InputRuleTest {
     private static final String OURS = "-m connmark --mark 0x4a530000/0xffff0000 -j ACCEPT";
@@ -15,7 +15,10 @@ class InputRuleTest {
         return new FilterChains(hosts.read("h1", "iptables -S")).rules("INPUT");
     }
 
-    /** As engines leave their chains after a restart with live-restore: the operator's rules and ours would not count for what the first drops. */
+    /**
+     * Engines leave their chains in this order after a restart with live-restore. The first chain could then drop
+     * packets before the operator's rules and the stackctl rule see them.
+     */
     @Test
     void theOperatorsChainGoesBeforeTheEnginesAgain() {
         try (var hosts = WiredHosts.of("host 1\n")) {

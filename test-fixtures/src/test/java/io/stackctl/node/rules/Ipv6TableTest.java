@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of connections by IPv6 on a host with two networks of ours, beside an engine that keeps nothing apart. */
+/** Checks IPv6 connections on a host with cluster networks, next to an engine that does not isolate them. */
 @Tag("e2e")
 class Ipv6TableTest {
     private static final String SHOP = "br-0123456789ab";
@@ -76,7 +76,7 @@ class Ipv6TableTest {
         return Ipv6Subnet.parse(text).orElseThrow();
     }
 
-    /** {@code tasks}: of the one service, which also publishes port 8080. */
+    /** {@code tasks} belong to the only service, which also publishes port 8080. */
     private static Ipv6Rules rules(String... tasks) {
         return rulesFor("tcp", tasks);
     }
@@ -155,7 +155,7 @@ class Ipv6TableTest {
         try (var client = hosts.talk("h2", "udp", "fd00:99::1", 8080)) {
             assertThat(client.say()).isEqualTo("one fd00:99::2");
             table.hold(after);
-            assertThat(client.say()).as("the kernel remembers").isEqualTo("one fd00:99::2");
+            assertThat(client.say()).as("the kernel still tracks the flow").isEqualTo("one fd00:99::2");
 
             hosts.forget("h1", StaleConnections.between(before, after));
 
@@ -181,7 +181,7 @@ class Ipv6TableTest {
         assertThat(ask("inner", "fd00:5::2", 80, 1)).containsExactly("timeout");
     }
 
-    /** As with ufw, beside an engine that has no rules for IPv6. */
+    /** This is the setup with ufw and an engine that has no IPv6 rules. */
     @Test
     void aMachineThatForwardsNothingStillJoinsTheContainersOfANetwork() throws IOException {
         table.hold(rules("fd00:5::3"));
@@ -219,7 +219,7 @@ class Ipv6TableTest {
                 Immutable.sorted(List.of("tcp . 80800")));
         table.hold(Ipv6Rules.NONE);
         assertThatThrownBy(() -> table.hold(refused)).isInstanceOf(IOException.class);
-        assertThat(table.isStale()).as("without any").isFalse();
+        assertThat(table.isStale()).as("without any rules in the kernel").isFalse();
 
         table.hold(good);
         for (int again = 0; again < 2; again++) {
@@ -237,7 +237,7 @@ class Ipv6TableTest {
         hosts.run("h1", "nft flush table ip6 test");
         assertThat(ask("client", SERVICE, 80, 1)).containsExactly("refused");
 
-        Await.until("its rules are back", Duration.ofSeconds(60), () -> {
+        Await.until("the rules are restored", Duration.ofSeconds(60), () -> {
             try {
                 table.check();
             } catch (IOException e) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Containers that somebody has started by hand on a network of the cluster. */
+/** Containers that a user started manually on a cluster network. */
 @Tag("e2e")
 class JoinedContainersTest {
     private static final String BRIDGE = "br-0123456789ab";
@@ -40,7 +40,7 @@ class JoinedContainersTest {
         hosts.close();
     }
 
-    /** As Docker 28 does, which gives containers any hardware address. */
+    /** Docker 28 gives containers random MAC addresses. */
     @Test
     void tasksOfOtherNodesReachOneWhoseHardwareAddressTheyCannotKnow() throws IOException {
         var frames = new MacRewriteTable(hosts.program("h2", "nft", "nftables"), "test");
@@ -55,7 +55,10 @@ class JoinedContainersTest {
         assertThat(hosts.read("h2", "nft list tables bridge")).isEmpty();
     }
 
-    /** The engine asks in its name whom the machine asks, and that one knows no name of the cluster. */
+    /**
+     * The engine forwards the container's DNS queries to the host's name server, which does not know the cluster's
+     * names.
+     */
     @Test
     void whatTheyAskAnyNameServerTheNodesOwnAnswers() throws IOException {
         new KernelTable(hosts.program("h2", "nft", "nftables"), "test", "vx-transit", _ -> 0)

@@ -112,7 +112,7 @@ class PublishedPortsTest {
         assertThatAllServeAndSeeTheClient();
     }
 
-    /** Else they would be refused as soon as the daemon is away, whose socket it is. */
+    /** Otherwise the datagrams would be refused as soon as the daemon, which owns the socket, is down. */
     @Test
     void datagramsThatWentToTheProxyGoToATaskOnceTheTableLeadsThere() throws IOException {
         var byProxy = withUdpPort(List.of());
@@ -122,7 +122,7 @@ class PublishedPortsTest {
         try (var client = hosts.talk("h9", "udp", "192.0.2.3", 8079)) {
             assertThat(client.say()).startsWith("proxy");
             firewalls.get(2).hold(byTable);
-            assertThat(client.say()).as("the kernel remembers").startsWith("proxy");
+            assertThat(client.say()).as("the kernel still tracks the flow").startsWith("proxy");
 
             hosts.forget("h3", StaleConnections.leftWithProxy(byProxy, byTable, () -> List.of(address("192.0.2.3"))));
 
@@ -160,7 +160,7 @@ class PublishedPortsTest {
         }
     }
 
-    /** As machines with several ways to the world have them: marks of connections, which rules of routing look at. */
+    /** Hosts with several uplinks use connection marks and routing rules that match them. */
     @Test
     void aHostWithMarksAndRoutesOfItsOwnServesAsWell() {
         for (int host = 1; host <= HOSTS; host++) {
@@ -182,7 +182,7 @@ class PublishedPortsTest {
         }
     }
 
-    /** The host that was asked hears later than the other that the last task there has gone; its daemon may be away for long. */
+    /** The ingress host learns late that the other host's last task is gone; its daemon may be down for a long time. */
     @Test
     void whatIsPassedOnToAHostWithoutATaskReachesThatOfAnother() throws IOException {
         hold(1, List.of(new Target(transit(3), 2000)), List.of());
@@ -217,7 +217,7 @@ class PublishedPortsTest {
                         known.tasks()));
     }
 
-    /** What the engine of the second host would drop, a socket there takes, and knows the client. */
+    /** A socket on the second host accepts the traffic that its engine would drop, and sees the client's address. */
     @Test
     void whatIsPassedOnReachesASocketWhereTheTableNamesOne() throws IOException {
         var known = rules(2);
@@ -241,7 +241,7 @@ class PublishedPortsTest {
         }
     }
 
-    /** As Docker 29 does with its firewall in nftables, when it was started with --bridge-accept-fwmark. */
+    /** Docker 29 has such rules with its nftables firewall, when started with --bridge-accept-fwmark. */
     @Test
     void anEngineThatKnowsOurMarkLetsConnectionsPass() throws IOException {
         hosts.run("h2", """
@@ -274,7 +274,7 @@ class PublishedPortsTest {
         }
     }
 
-    /** A network that is internal leads nowhere, also not by the sockets that the daemon holds on the host. */
+    /** An internal network has no outside access, not even through the daemon's sockets on the host. */
     @Test
     void containersOfAnInternalNetworkReachNoPublishedPort() throws IOException {
         var known = rules(1);
@@ -291,7 +291,7 @@ class PublishedPortsTest {
         hosts.run("h1", "busybox nc -ll -p 8080 -e /bin/echo socket > /dev/null 2>&1 &");
         assertThat(hosts.ask("one", "tcp", "192.0.2.1", 8080, 2)).containsOnly("refused");
         assertThat(hosts.ask("one", "tcp", "10.5.0.241", 8080, 2)).containsOnly("refused");
-        // Its tasks can be published all the same.
+        // Its tasks can still publish ports.
         assertThat(hosts.ask("h9", "tcp", "192.0.2.1", 8080, 3))
                 .allMatch(answer -> answer.matches("(one|two|three) .*"));
     }
@@ -306,7 +306,7 @@ class PublishedPortsTest {
         }
     }
 
-    /** A balancer may use one port for a connection to each host, and both may come to one task. */
+    /** A load balancer may use the same source port for connections to two hosts, and both may reach the same task. */
     @Test
     void connectionsFromOnePortByTwoHostsAreKeptApart() throws IOException {
         hold(1, List.of(new Target(transit(2), 2000)), List.of());

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Connections on which nothing is said, through two hosts that forget others soon. The task is on the first; host 9 is a client outside. */
+/**
+ * Idle connections through two hosts with short connection tracking timeouts. The task is on the first host; host 9 is
+ * an external client.
+ */
 @Tag("e2e")
 class QuietConnectionsTest {
     private static final String BRIDGE = "br-0123456789ab";
@@ -96,10 +99,10 @@ class QuietConnectionsTest {
     void anIdleConnectionLivesForADay(Way way) {
         try (var connection = open(way)) {
             assertThat(connection.say()).matches("(task|socket) .*");
-            // The time is a short one until the last bytes are acknowledged.
+            // The timeout stays short until the last bytes are acknowledged.
             for (var node : NODES.subList(0, way.nodes)) {
                 Await.until(
-                        node + " keeps it for a day",
+                        node + " tracks the connection for a day",
                         LIMIT,
                         () -> SECONDS_LEFT
                                 .matcher(hosts.read(node, "conntrack -L -p tcp"))
@@ -130,7 +133,7 @@ class QuietConnectionsTest {
         }
     }
 
-    /** The table is not deleted for that, which would cost connections their time. */
+    /** The table is refilled rather than deleted, because deleting it would reset the connections' timeouts. */
     @Test
     void aTableThatIsFilledAnewHasNothingOfWhatItHeld() throws IOException {
         for (var rules : List.of(rules(1, 3), ServiceAddressTest.rules(), rules(2, 2), rules(1, 2))) {
@@ -160,7 +163,10 @@ class QuietConnectionsTest {
         return connection;
     }
 
-    /** Late is when both hosts have forgotten a connection that is none of ours, and was half closed after this one. */
+    /**
+     * The response is sent after both hosts have dropped an unrelated connection that was half-closed later than this
+     * one.
+     */
     private static void assertThatALateAnswerComes(Conversation connection) {
         connection.say("shut");
         try (var control = hosts.talk("h2", "tcp", "192.0.2.1", 22)) {
@@ -168,7 +174,7 @@ class QuietConnectionsTest {
             assertThat(NODES).allMatch(QuietConnectionsTest::knowsControl);
             control.say("shut");
             Await.until(
-                    "the other connection is forgotten",
+                    "the unrelated connection has expired",
                     LIMIT,
                     () -> NODES.stream().noneMatch(QuietConnectionsTest::knowsControl));
         }

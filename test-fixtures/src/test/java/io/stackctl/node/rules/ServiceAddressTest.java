@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Connections of containers to service addresses, on one host. */
+/** Connections from containers to virtual IPs, on one host. */
 @Tag("e2e")
 class ServiceAddressTest {
     private static final String BRIDGE = "br-0123456789ab";
@@ -123,7 +123,10 @@ class ServiceAddressTest {
                 idle.tasks());
     }
 
-    /** As the user said for the port that it publishes: the daemon's socket has these connections until somebody serves. */
+    /**
+     * The user configured parking for the published port, so the daemon's socket holds connections until a task is
+     * serving.
+     */
     @Test
     void aServiceThatNobodyServesHoldsItsPortAndRefusesAllOthers() throws IOException {
         hosts.serve("h1", "socket", 8000, "");
@@ -141,7 +144,7 @@ class ServiceAddressTest {
         assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.4");
     }
 
-    /** A client that hears nothing asks again, and the daemon is back by then. */
+    /** A client that gets no response retries, and the daemon is back by then. */
     @Test
     void aNameIsNotRefusedWhileNobodyListensForIt() throws IOException {
         firewall.hold(rules(26_353));
@@ -203,7 +206,7 @@ class ServiceAddressTest {
     }
 
     private static void awaitRestored(String answer) {
-        Await.until("the table is back", Duration.ofSeconds(60), () -> {
+        Await.until("the table is restored", Duration.ofSeconds(60), () -> {
             try {
                 firewall.check();
             } catch (IOException e) {
@@ -213,7 +216,10 @@ class ServiceAddressTest {
         });
     }
 
-    /** The kernel's own time for these is a minute, and the answer would come from an address that the client never asked. */
+    /**
+     * The kernel's default timeout for these is a minute. A later response would come from an address that the client
+     * never connected to.
+     */
     @Test
     void aConnectionThatOneSideHasClosedIsRememberedForHours() throws IOException {
         firewall.hold(rules(address("10.5.0.2")));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Hosts 1 and 2 are nodes; host 9 is a stranger beside them. */
+/** Hosts 1 and 2 are nodes; host 9 is on the same network but outside the cluster. */
 @Tag("e2e")
 class StrangersTest {
     private static final String BRIDGE = "br-0123456789ab";
@@ -71,7 +71,7 @@ class StrangersTest {
 
     private static int droppedOf(String from, String to, String source, int vxlan) {
         int before = dropped("tunnel");
-        // One datagram with the header of a VXLAN packet of that number.
+        // Send one datagram with a VXLAN header that has the given ID.
         hosts.run(from, """
                 perl -MIO::Socket::INET -e '
                   IO::Socket::INET->new(Proto => "udp", PeerAddr => "%s:4789", LocalAddr => "%s")
@@ -86,7 +86,7 @@ class StrangersTest {
         assertThat(droppedOf("h2", "192.0.2.1", "", 9_000_000)).isZero();
     }
 
-    /** Whoever can write a node's address into a packet is no node by that. */
+    /** A packet with a node's source address does not prove that a node sent it. */
     @Test
     void whatIsForAnEncryptedNetworkIsTakenFromWireguardAlone() {
         assertThat(droppedOf("h2", "192.0.2.1", "", ENCRYPTED)).isEqualTo(1);
@@ -143,7 +143,7 @@ class StrangersTest {
         assertThat(dropped("guard")).isGreaterThan(before + 1);
     }
 
-    /** The guards name the nodes' addresses, not the whole range. */
+    /** The guard rules match the nodes' addresses, not the whole range. */
     @Test
     void aClientWhoseOwnAddressLiesInTheRangeOfTheTransitIsServed() {
         hosts.run("h9", "ip address add 198.19.77.7/32 dev lo");

@@ -42,7 +42,7 @@ class TableContentTest {
         return TableContent.of("t", "vx", rules, true);
     }
 
-    /** Whatever happened before: the same rules are the same table. */
+    /** The same rules give the same table, regardless of earlier updates. */
     @Test
     void aTableThatWasCarriedOnIsTheOneThatIsMadeAnew() {
         var http = new PortRules(

@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Hosts with containers, all made of namespaces without any engine: what a table does to traffic is seen within a second. */
+/**
+ * Simulates hosts and containers with network namespaces and no engine, so the effect of a table on traffic can be
+ * tested within a second.
+ */
 final class WiredHosts implements AutoCloseable {
     private static final Path SCRIPTS = Path.of("src/test/resources/rules").toAbsolutePath();
     private static final String PEER = SCRIPTS.resolve("peer.pl").toString();
@@ -26,10 +29,10 @@ final class WiredHosts implements AutoCloseable {
         this.log = log;
     }
 
-    /** {@code script}: calls of the functions in {@code hosts.sh}. */
+    /** {@code script} calls the functions in {@code hosts.sh}. */
     static WiredHosts of(String script) {
         var _ = Commands.path("perl", "perl-base");
-        // Has the kernel load it, as a daemon does: no engine may have run here before.
+        // Load the kernel module as a daemon does, because no engine may have run on this host yet.
         var _ = BridgeFilter.isThere();
         try {
             var log = Files.createTempFile("wired-hosts", ".log");
@@ -40,7 +43,7 @@ final class WiredHosts implements AutoCloseable {
         }
     }
 
-    /** A program as it is started in one of the namespaces: {@code h1}, or a container's name. */
+    /** Returns a program that runs in a namespace, such as {@code h1} or a container's name. */
     HostProgram program(String where, String name, String debianPackage) {
         return HostProgram.of(in(where, Commands.path(name, debianPackage)));
     }
@@ -52,12 +55,12 @@ final class WiredHosts implements AutoCloseable {
         return whole;
     }
 
-    /** Has a thread of this JVM do that there. */
+    /** Runs the work in the namespace, on a thread of this JVM. */
     void inside(String where, NetworkThread.Work work) {
         NetworkThread.run(namespaces.network(where), work);
     }
 
-    /** Has the kernel there forget these connections. */
+    /** Deletes the matching connection tracking entries in the namespace. */
     void forget(String where, List<ConnectionSelector> connections) {
         inside(where, () -> {
             try (var table = new ConnectionTable()) {
@@ -66,22 +69,26 @@ final class WiredHosts implements AutoCloseable {
         });
     }
 
-    /** Runs a line of shell there; fails when it does. */
+    /** Runs a shell command in the namespace, and fails if the command fails. */
     void run(String where, String line) {
         Commands.require(in(where, "/bin/sh", "-ec", line));
     }
 
     /**
-     * Starts a further server there, which tells its name and what it sees of the client; returns when it listens, tcp and udp.
+     * Starts another server in the namespace, and returns once it listens on TCP and UDP. The server responds with its
+     * name and the client address that it sees.
      *
-     * @param address where it listens and what it answers from, empty for all
+     * @param address the address to listen on and respond from; empty for all addresses
      */
     void serve(String where, String name, int port, String address) {
         run(where, "perl " + PEER + " serve " + name + " " + port + " " + address + " > /dev/null 2>&1 &");
         run(where, "until grep -qi ':%04X ' /proc/self/net/udp; do sleep 0.05; done".formatted(port));
     }
 
-    /** What so many new connections, or datagrams, hear: the container's name and what it sees of the client, or what went wrong. */
+    /**
+     * Makes {@code count} new connections or UDP requests. Each result is the container's name and the client address
+     * that it sees, or the error.
+     */
     List<String> ask(String where, String protocol, String host, int port, int count) {
         return Commands.output(in(
                         where,
@@ -95,19 +102,19 @@ final class WiredHosts implements AutoCloseable {
                 .toArray(String[]::new));
     }
 
-    /** What a line of shell writes there. */
+    /** Runs a shell command in the namespace and returns its output. */
     String read(String where, String line) {
         return String.join(
                 "\n", Commands.output(in(where, "/bin/sh", "-c", line).toArray(String[]::new)));
     }
 
-    /** One connection that stays. */
+    /** Opens a long-lived connection. */
     Conversation talk(String where, String protocol, String host, int port) {
         return new Conversation(
                 in(where, Commands.path("perl", "perl-base"), PEER, "talk", protocol, host, Integer.toString(port)));
     }
 
-    /** The same by TCP, from that port of the client. */
+    /** Opens a long-lived TCP connection from the given client port. */
     Conversation talkFrom(String where, int from, String host, int port) {
         return new Conversation(in(
                 where,

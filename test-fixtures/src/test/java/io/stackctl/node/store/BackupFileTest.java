@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupFileTest {
-    /** Few, for the tests open many files. */
+    /** Kept low, because the tests open many files. */
     private static final int ROUNDS = 10;
 
     private static final Passphrase PASSPHRASE = new Passphrase("correct horse battery");
@@ -41,7 +41,7 @@ class BackupFileTest {
         for (int number = 0; number < 400; number++) {
             state = state.with(records.next(Change.class));
         }
-        // What the cluster writes is what this version reads, not any number.
+        // Replace the random format number with one that this version can read.
         state = state.with(new Change.PutSettings(state.settings().withFormat(LogFormat.HIGHEST)));
         return state.restoredAs(new Revision(812), Instant.ofEpochSecond(1_800_000_000, 7));
     }

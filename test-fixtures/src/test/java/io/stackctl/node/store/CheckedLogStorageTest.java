@@ -17,7 +17,7 @@ class CheckedLogStorageTest {
     @TempDir
     private Path folder;
 
-    /** As each heartbeat does. */
+    /** Every heartbeat reads the last entry. */
     @Test
     void theEntryWrittenLastIsNotReadAgainHoweverLargeItIs() {
         var written = new LogEntry(EntryType.ENTRY_TYPE_DATA);

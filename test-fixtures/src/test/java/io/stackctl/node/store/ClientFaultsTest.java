@@ -20,14 +20,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * As {@link RaftFaultsTest}, a floor higher: clients call whole managers, any of them, and ask again for what they got no
- * answer to. What is written is written once, and nobody reads what is older than the question.
- * {@code -Draft.seeds=N} runs more, {@code -Draft.seed=S} one.
+ * Like {@link RaftFaultsTest}, but one layer up: clients call any complete manager and retry requests that got no
+ * response. Each write is applied once, and no read returns a state older than its request. {@code -Draft.seeds=N} runs
+ * more seeds, {@code -Draft.seed=S} runs one.
  */
 @Tag("store")
 class ClientFaultsTest {
     private static final int SEEDS = 1;
-    /** Each once, in an order of chance. */
+    /** Each fault is injected once, in random order. */
     private static final List<Faults.Kind> FAULTS = List.of(
             Faults.Kind.LEADER_ISOLATED,
             Faults.Kind.CUT_ONE_WAY,
@@ -85,7 +85,7 @@ class ClientFaultsTest {
         }
     }
 
-    /** Time passes by what clients get done; while they get nothing done, by the clock. */
+    /** Waits until clients have completed enough operations, or for a fixed time if they make no progress. */
     private void awaitOperations() {
         int wanted = operations() + OPERATIONS_BETWEEN;
         long end = System.nanoTime() + BETWEEN.toNanos();

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills the store's process at random moments: while it writes, takes snapshots and cuts its log, and while it starts.
- * {@code -Dstore.kills=200} chooses how often, {@code -Dstore.seed} when.
+ * Kills the store's process at random moments: while it writes, takes snapshots, truncates its log or starts. {@code
+ * -Dstore.kills=200} sets the number of kills, and {@code -Dstore.seed} determines their timing.
  */
 @Tag("store")
 class CrashTest {
@@ -29,7 +29,8 @@ class CrashTest {
         int written = 0;
         for (int kill = 1; kill <= KILLS; kill++) {
             var writer = Writer.start(folder.resolve("raft"), SNAPSHOT_EVERY, RaftStore.Sync.ALL, true);
-            // One in four dies while it starts, the others after some writes and at any point of the next.
+            // One in four processes is killed during startup, the others after some writes, at any point of the next
+            // write.
             boolean early = random.nextInt(4) == 0;
             if (!early) {
                 writer.awaitLines(1 + random.nextInt(30));

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Flips bits in every file of a store. It either comes up with all that it had, or it does not come up and says why;
- * it never comes up with less. {@code -Dstore.flips=20} chooses how many places of each file.
+ * Flips bits in every file of a store. The store must either start with all its data or refuse to start with a reason.
+ * {@code -Dstore.flips=20} sets the number of positions per file.
  */
 @Tag("store")
 class DamageTest {
@@ -55,7 +55,7 @@ class DamageTest {
         }
     }
 
-    /** What came of a start: the state, or why there is none. */
+    /** Starts the store, and returns whether its state is complete or why it failed to start. */
     private String open(Path raft, ClusterState left) throws Exception {
         var recorder = new Recorder();
         try (var store = store(raft, recorder, SnapshotRule.NORMAL)) {

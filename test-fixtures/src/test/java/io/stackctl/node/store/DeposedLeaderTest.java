@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader and a worker are cut off together: each believes the other, and the rest of the cluster goes on without them. */
+/**
+ * A leader and a worker are partitioned together. They still trust each other, while the rest of the cluster continues
+ * without them.
+ */
 @Tag("store")
 class DeposedLeaderTest {
     @TempDir
@@ -28,7 +31,7 @@ class DeposedLeaderTest {
 
                 group.isolate(leader);
                 Await.until(
-                        "another leads",
+                        "another manager is the leader",
                         RaftGroup.PATIENCE,
                         () -> group.members().stream()
                                 .anyMatch(other ->
@@ -37,9 +40,10 @@ class DeposedLeaderTest {
 
                 assertThat(leader.quorum().confirmLead(LeaderLimits.FRESH_ANSWER))
                         .isFalse();
-                // What was sent before them has arrived.
+                // Once two more heartbeats arrive, any earlier message has arrived too.
                 int seen = worker.signsOfLife();
-                Await.until("two signs of life", RaftGroup.PATIENCE, () -> worker.signsOfLife() >= seen + 2);
+                Await.until(
+                        "two heartbeats from the manager", RaftGroup.PATIENCE, () -> worker.signsOfLife() >= seen + 2);
                 assertThat(worker.acknowledged()).containsExactly(1L);
             }
         }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** The disk of a member: slow when it shall be, and as it is at a moment when its machine is killed. */
+/** A member's disk. It can be slowed down, or copied to simulate the moment when its host is killed. */
 final class Disk {
     private static final int TRIES = 20;
 
@@ -42,7 +42,7 @@ final class Disk {
         }
     }
 
-    /** What is on it now; whatever its owner still does, closing among it, is not on the copy. */
+    /** Copies the current contents. Later writes by the owner, including those on close, are not in the copy. */
     Disk copied(Path to) throws IOException {
         writing.lock();
         try {
@@ -52,7 +52,7 @@ final class Disk {
                     copy(copy);
                     return new Disk(copy);
                 } catch (IOException | UncheckedIOException changed) {
-                    // Snapshots and old logs come and go by themselves.
+                    // Snapshots and old logs are created and deleted in the background.
                     if (attempt == TRIES) {
                         throw changed;
                     }

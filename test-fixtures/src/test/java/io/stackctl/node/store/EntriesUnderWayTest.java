@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is on its way to other managers costs the leader little memory; where there is none, it goes on later. */
+/** Entries in flight to other managers use little of the leader's memory, and are resent if memory runs out. */
 @Tag("store")
 class EntriesUnderWayTest {
     private static final int ENTRIES = 60;
@@ -30,13 +30,16 @@ class EntriesUnderWayTest {
             slow.disk().pace(() -> Duration.ofMillis(50));
             group.write(ENTRIES, new byte[ENTRY_BYTES]);
             assertThat(Writes.last(group.awaitAgreement())).isEqualTo(ENTRIES);
-            // The bound is looked at before something is sent, and a peer may always have a few messages.
+            // The limit is checked before sending, and a peer may always have a few messages in flight.
             assertThat(group.network.mostUnanswered())
                     .isBetween(2L * ENTRY_BYTES, RaftLimits.BYTES_IN_FLIGHT + 4L * ENTRY_BYTES);
         }
     }
 
-    /** More time than a call between managers has, and ten times what followers wait for a heartbeat. */
+    /**
+     * The transfer takes longer than the timeout of a call between managers, and ten times the followers' heartbeat
+     * timeout.
+     */
     @Test
     @Timeout(120)
     void aLargeEntryOnASlowLinkArrivesAndCostsNobodyTheLead() throws Exception {

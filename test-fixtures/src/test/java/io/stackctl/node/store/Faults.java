@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/** What befalls a group of managers; to whom, is left to chance. */
+/** Injects faults into randomly chosen managers of a group. */
 final class Faults {
     enum Kind {
         ONE_ISOLATED,
@@ -20,7 +20,7 @@ final class Faults {
         HEALED
     }
 
-    /** What one test does to its group when the voters are to be others, or their leader. */
+    /** The test's action for changing the voters or the leader. */
     interface Voting {
         void change(RaftGroup.Member victim) throws Exception;
     }

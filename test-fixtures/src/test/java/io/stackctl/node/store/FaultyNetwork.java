@@ -37,13 +37,13 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
 
 /**
- * A network in one process whose links fail as real ones do: what is sent over a link that is cut is gone, in one
- * direction or both, and nobody is told. Calls end by their own deadlines alone.
+ * An in-process network whose links fail like real ones: a cut link silently drops messages in one or both directions.
+ * Calls end only through their own deadlines.
  */
 final class FaultyNetwork implements AutoCloseable {
     private record Link(NodeId from, NodeId to) {}
 
-    /** One connection: what is sent on it passes one after the other, whatever call it belongs to. */
+    /** One connection. Messages of all its calls pass through it sequentially. */
     private final class Wire {
         private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
@@ -69,12 +69,12 @@ final class FaultyNetwork implements AutoCloseable {
 
     private final AtomicInteger withoutMemory = new AtomicInteger();
 
-    /** So many of the next messages with entries find no memory for their buffers. */
+    /** Makes the given number of messages with entries fail to allocate their buffers. */
     void runOutOfMemory(int messages) {
         withoutMemory.set(messages);
     }
 
-    /** The most bytes that raft ever had on its way to one peer, without an answer. */
+    /** Returns the peak number of unacknowledged bytes that Raft had in flight to one peer. */
     long mostUnanswered() {
         return mostUnanswered.get();
     }
@@ -90,7 +90,7 @@ final class FaultyNetwork implements AutoCloseable {
         Optional.ofNullable(servers.remove(node)).ifPresent(Server::shutdownNow);
     }
 
-    /** The ways from one node to the others. */
+    /** Returns the channels from one node to the others. */
     PeerChannels from(NodeId node) {
         var open = new ConcurrentHashMap<NodeId, ManagedChannel>();
         var urgent = new ConcurrentHashMap<NodeId, ManagedChannel>();
@@ -117,7 +117,7 @@ final class FaultyNetwork implements AutoCloseable {
         return channel;
     }
 
-    /** Nothing goes from one to the other any more; the other way stays as it is. */
+    /** Drops all traffic in one direction and leaves the other direction unchanged. */
     void cut(NodeId from, NodeId to) {
         cut.add(new Link(from, to));
     }
@@ -127,17 +127,17 @@ final class FaultyNetwork implements AutoCloseable {
         cut(other, one);
     }
 
-    /** Messages take that long on their way; those of one call stay in order, calls overtake each other. */
+    /** Delays each message. Messages of one call stay in order, but calls can overtake each other. */
     void delay(Supplier<Duration> each) {
         latency = each;
     }
 
-    /** What each connection carries; calls that share one wait for each other. */
+    /** Limits the bandwidth of each connection. Calls that share a connection wait for each other. */
     void carry(int bytesPerSecond) {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /** Everything to and from a node arrives again. */
+    /** Restores all links to and from a node. */
     void mend(NodeId node) {
         cut.removeIf(link -> link.from.equals(node) || link.to.equals(node));
     }
@@ -148,7 +148,7 @@ final class FaultyNetwork implements AutoCloseable {
         bytesPerSecond = Integer.MAX_VALUE;
     }
 
-    /** Messages of a call that meet a cut link are dropped: those of the caller on its way, replies on theirs. */
+    /** Drops the requests and responses that are sent over a cut link. */
     private final class Loss implements ClientInterceptor {
         private final Link there;
         private final Link back;
@@ -162,14 +162,14 @@ final class FaultyNetwork implements AutoCloseable {
         @Override
         public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
             return new ForwardingClientCall.SimpleForwardingClientCall<>(next.newCall(method, options)) {
-                // A stream of which a message is lost is stuck from there on, as TCP is.
+                // As with TCP, a stream stalls once one of its messages is lost.
                 private volatile boolean stuck;
 
                 private CompletableFuture<Void> way = CompletableFuture.completedFuture(null);
 
                 private final Map<Long, Integer> unanswered = new ConcurrentHashMap<>();
 
-                // After what was sent before on this call, and after its own time on the way.
+                // Delivers a message after the call's earlier messages and after its own latency.
                 private synchronized void travel(int bytes, Runnable arrival) {
                     var wait = latency.get();
                     var passed = wire.pass(bytes);
@@ -196,7 +196,7 @@ final class FaultyNetwork implements AutoCloseable {
                                     }
                                 }
 
-                                // A call that ended well without its answer would be a fault of the server.
+                                // A call that succeeds without a response would look like a server bug.
                                 @Override
                                 public void onClose(Status status, Metadata trailers) {
                                     boolean lost = stuck && status.isOk();

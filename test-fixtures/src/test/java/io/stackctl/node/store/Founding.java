@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How the clusters of these tests begin. */
+/** Initializes the clusters for these tests. */
 final class Founding {
     static final int TASK_HISTORY = 5;
 
@@ -40,7 +40,7 @@ final class Founding {
                 Optional.empty());
     }
 
-    /** A cluster that has all these managers from its first revision on. */
+    /** Returns the changes that create a cluster with all these managers in its first revision. */
     static List<Change> by(List<Peer> managers) {
         var changes = new ArrayList<>(changes(managers.getFirst()));
         managers.stream()

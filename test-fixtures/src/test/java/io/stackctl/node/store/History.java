@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What clients asked of a register and heard, with the order in which it happened. Every answer names the revision that
- * it speaks of, which is a claim about the one order of all operations; the history is linearizable when that order
- * contradicts neither the clocks of the clients nor what the reads returned.
+ * Records clients' reads and writes of a register, and their timing. Each response names a revision, which places the
+ * operation in a total order. The history is linearizable if that order contradicts neither the clients' clocks nor the
+ * values that were read.
  */
 final class History {
     sealed interface Operation {
@@ -23,7 +23,7 @@ final class History {
     /** A write that was acknowledged. */
     record Write(long began, long ended, long revision, String value) implements Operation {}
 
-    /** {@code value}: empty for a register that nobody has written. */
+    /** {@code value} is empty if the register has never been written. */
     record Read(long began, long ended, long revision, Optional<String> value) implements Operation {}
 
     private final List<Operation> operations = new ArrayList<>();
@@ -38,7 +38,7 @@ final class History {
         operations.add(operation);
     }
 
-    /** A write whose fate nobody knows: it may be seen, or not. */
+    /** Records a write with an unknown outcome, which may or may not be visible. */
     synchronized void doubt(String value) {
         doubtful.add(value);
     }
@@ -47,12 +47,14 @@ final class History {
         return operations.size();
     }
 
-    /** What contradicts the order of revisions; empty for a linearizable history. */
+    /** Describes a contradiction of the revision order; empty for a linearizable history. */
     synchronized Optional<String> contradiction() {
         return time().or(this::values);
     }
 
-    /** What ended before something else began comes before it in the order; a write has a revision of its own. */
+    /**
+     * Checks that an operation that ended before another began is ordered first, and that a write has its own revision.
+     */
     private Optional<String> time() {
         var byEnd = new ArrayList<>(operations);
         byEnd.sort(Comparator.comparingLong(Operation::ended));
@@ -78,7 +80,9 @@ final class History {
         return Optional.empty();
     }
 
-    /** A read returns what the last write at or before its revision wrote, or a doubtful one after that. */
+    /**
+     * Checks that a read returns the last write at or before its revision, or a later write with an unknown outcome.
+     */
     private Optional<String> values() {
         var written = new TreeMap<Long, String>();
         for (var operation : operations) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The judge of the histories has to see what is wrong with one. */
+/** The linearizability checker must detect invalid histories. */
 class HistoryTest {
     private final History history = new History();
 

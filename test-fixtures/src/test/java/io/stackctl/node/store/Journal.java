@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * In which order requests were carried out, by the logs of all managers that ever ran. Several may have one revision: a place
- * in the journal tells them apart.
+ * The order in which requests were applied, according to the logs of all managers that ever ran. Requests that share a
+ * revision get distinct positions.
  */
 final class Journal {
-    /** More than one transaction answers. */
+    /** More than the number of requests in any one transaction. */
     private static final long PLACES = 1_000_000;
 
     private final Map<RequestId, Long> places = new HashMap<>();
@@ -34,7 +34,7 @@ final class Journal {
         }
     }
 
-    /** What was done twice; empty when all was done once. */
+    /** Describes a request that was applied twice; empty if there is none. */
     Optional<String> contradiction() {
         return contradiction;
     }
@@ -43,7 +43,7 @@ final class Journal {
         return Optional.ofNullable(places.get(request));
     }
 
-    /** Behind everything that was done with a revision. */
+    /** Returns a position after all requests of a revision. */
     static long end(long revision) {
         return revision * PLACES + PLACES - 1;
     }

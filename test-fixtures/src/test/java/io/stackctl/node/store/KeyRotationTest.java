@@ -26,7 +26,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** Keys of a store are locked and replaced while it runs, and it is killed between any two steps of that. */
+/** Locks and rotates the keys of a running store, and simulates a kill between any two steps. */
 class KeyRotationTest {
     private static final AtomicInteger NODES = new AtomicInteger();
 
@@ -47,7 +47,7 @@ class KeyRotationTest {
         }
     }
 
-    /** Opens what a kill left, with the key that the disk wants, and finds all that was there. */
+    /** Opens the data that a kill left, with the required unlock key, and checks that the state is complete. */
     private void assertStartsAgain(Path killed, Optional<UnlockKey> key, ClusterState left) throws Exception {
         var keys = DataKeys.in(killed);
         assertThat(keys.locked()).isEqualTo(key.isPresent());
@@ -89,7 +89,7 @@ class KeyRotationTest {
         }
     }
 
-    /** Raft reads the log for a peer's heartbeat, which must not wait until megabytes are sealed. */
+    /** Raft reads the log for a peer's heartbeat, which must not wait for megabytes to be encrypted. */
     @Test
     void theLogIsReadWhileAnEntryIsSealed() throws Exception {
         var raft = Files.createDirectory(folder.resolve("raft"));
@@ -159,7 +159,7 @@ class KeyRotationTest {
         assertThat(recorder.fatal).isEmpty();
     }
 
-    /** Puts an entry in front of the log or in it, among the configurations: what a key sealed that is not there any more. */
+    /** Inserts a configuration entry that was encrypted with a key that no longer exists, before or within the log. */
     private static void leave(Path raft, long index) throws RocksDBException {
         var entry = ByteBuffer.allocate(60)
                 .put((byte) 1)
@@ -192,7 +192,9 @@ class KeyRotationTest {
         }
     }
 
-    /** jraft deletes entries some time after the log has its new beginning, and a manager may end before that. */
+    /**
+     * jraft deletes entries some time after it has advanced the log's first index, and a manager may exit before that.
+     */
     @Test
     void whatIsStillInFrontOfTheLogNeedsNoKey() throws Exception {
         var raft = folder.resolve("raft");
@@ -218,7 +220,7 @@ class KeyRotationTest {
         }
     }
 
-    /** The file is replaced in one step: a fresh one beside it that was never moved is no file. */
+    /** The key file is replaced atomically, so a new file that was never renamed is ignored. */
     @Test
     void aKeyFileThatWasNotMovedInTimeCountsForNothing() throws Exception {
         Killed killed;

@@ -11,7 +11,7 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
-/** File systems that a test makes for itself; they go with the test. Needs root, and loop devices for images. */
+/** Mounts temporary file systems for a test. Requires root, and loop devices for images. */
 final class Mounts implements AutoCloseable {
     private final Path folder;
     private final Deque<Path> mounted = new ArrayDeque<>();
@@ -19,16 +19,16 @@ final class Mounts implements AutoCloseable {
     Mounts(Path folder) {
         Assumptions.assumeTrue(
                 "root".equals(System.getProperty("user.name")) && Files.exists(Path.of("/dev/loop-control")),
-                "needs root and loop devices to make file systems of its own");
+                "requires root and loop devices to create file systems");
         this.folder = folder;
     }
 
-    /** A file system in memory that holds so many mebibytes. */
+    /** Mounts a tmpfs of the given size. */
     Path memory(String name, int mebibytes) throws IOException {
         return mount(name, "mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "stackctl-test");
     }
 
-    /** An image with an empty ext4. */
+    /** Creates an image with an empty ext4 file system. */
     Path image(String name, int mebibytes) throws IOException {
         var image = folder.resolve(name);
         run("truncate", "-s", mebibytes + "M", image.toString());
@@ -36,12 +36,12 @@ final class Mounts implements AutoCloseable {
         return image;
     }
 
-    /** Mounts an image so that nothing reaches it by the clock, only by a sync. */
+    /** Mounts an image so that data reaches it only on a sync, not on a timer. */
     Path image(Path image, String name) throws IOException {
         return mount(name, "mount", "-o", "loop,commit=600", image.toString());
     }
 
-    /** What would be left of the image if the machine lost its power now. */
+    /** Copies the image as it would be after a power failure at this moment. */
     Path copyOf(Path image, String name) throws IOException {
         var copy = folder.resolve(name);
         run("cp", "--sparse=always", image.toString(), copy.toString());

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Managers become voters when it is not the best moment for that. */
+/** Managers become voters at inconvenient moments. */
 @Tag("store")
 class NewVotersTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -46,7 +46,7 @@ class NewVotersTest {
         return outcome;
     }
 
-    /** Raft does one change at a time, and refuses the other. */
+    /** Raft allows one membership change at a time and rejects the second. */
     @Test
     void twoAtOnceBothBecomeVoters() throws Exception {
         try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
@@ -64,7 +64,7 @@ class NewVotersTest {
         }
     }
 
-    /** Raft gives up on one that does not catch up. */
+    /** Raft gives up on a new voter that does not catch up. */
     @Test
     void oneThatStartsLaterThanItIsWantedBecomesAVoter() throws Exception {
         try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
@@ -78,7 +78,9 @@ class NewVotersTest {
         }
     }
 
-    /** With its vote before it has the entries, a majority would need its disk from then on: here, for every write. */
+    /**
+     * If the new manager voted before it had the entries, the quorum would depend on its disk: here, for every write.
+     */
     @Test
     void oneVotesOnlyOnceItHasCaughtUp() throws Exception {
         try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
@@ -92,7 +94,7 @@ class NewVotersTest {
             });
             var outcome = add(leader, newcomer.peer());
             Await.until(
-                    "the leader has found it",
+                    "the leader has contacted the new manager",
                     LIMIT,
                     () -> newcomer.store().quorum().flatMap(Quorum::leader).isPresent());
             try {
@@ -110,7 +112,7 @@ class NewVotersTest {
         try {
             group.write(count);
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts a test", e);
+            throw new IllegalStateException("the test was interrupted", e);
         }
     }
 
@@ -152,13 +154,15 @@ class NewVotersTest {
 
             var back = group.back(lost.peer(), new Disk(folder.resolve("empty")));
             Await.until(
-                    "it has the state",
+                    "the manager has the state",
                     LIMIT,
                     () -> back.store().state().configs().size() > CONFIGS);
             over.set(true);
             writer.join();
 
-            assertThat(back.recorder().restored).as("it came as a snapshot").isNotEmpty();
+            assertThat(back.recorder().restored)
+                    .as("the state arrived as a snapshot")
+                    .isNotEmpty();
             assertThat(written.get()).isPositive();
             assertThat(Writes.last(group.awaitAgreement())).isEqualTo(102 + written.get());
         }

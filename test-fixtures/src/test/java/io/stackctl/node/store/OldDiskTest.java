@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A manager comes back with a copy of its disk that was made earlier. */
+/** A manager returns with an earlier copy of its disk. */
 @Tag("store")
 class OldDiskTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -40,7 +40,10 @@ class OldDiskTest {
         }
     }
 
-    /** By its disk it is the only manager: it decides alone until it hears of the others, and then has to take that back. */
+    /**
+     * According to its disk it is the only manager. It commits alone until the others contact it, and must then discard
+     * those entries.
+     */
     @Test
     void theFounderWithADiskFromTheTimeBeforeTheOthersGivesUpWhatItDecidedAlone() throws Exception {
         try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
@@ -72,7 +75,7 @@ class OldDiskTest {
             assertThat(Writes.last(state)).isEqualTo(30);
             assertThat(Writes.wrong(state)).isEmpty();
             Await.until(
-                    "it votes again",
+                    "the founder is a voter again",
                     LIMIT,
                     () -> group.members().getFirst().quorum().voters().size() == 3);
         }

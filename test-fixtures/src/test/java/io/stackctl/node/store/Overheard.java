@@ -3,7 +3,7 @@ package io.stackctl.node.store;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Transaction;
 
-/** A store whose news a test hears as well, before its owner does. */
+/** A store that notifies a test's listener of each event before it notifies its owner. */
 record Overheard(Store store, Store.Listener test) implements Store {
     @Override
     public void start(Listener owner) throws StoreException {

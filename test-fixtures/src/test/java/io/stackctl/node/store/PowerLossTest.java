@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Takes the power away. A killed process leaves its writes to the kernel, which hides a missing sync; so the store lives
- * on a file system in an image, and what is looked at afterwards is a copy of the image, which holds what was synced and
- * nothing else. {@code -Dstore.powerlosses=50} chooses how often.
+ * Simulates power failures. A killed process leaves its writes in the kernel's cache, which hides a missing sync. The
+ * store therefore runs on a file system image, and the test checks a copy of the image, which holds only synced data.
+ * {@code -Dstore.powerlosses=50} sets the number of rounds.
  */
 @Tag("store")
 class PowerLossTest {
@@ -21,7 +21,7 @@ class PowerLossTest {
     @TempDir
     private Path folder;
 
-    /** What was acknowledged before the power went, and what the copy of the disk shows. */
+    /** The last write acknowledged before the power failure, and what was found on the copy of the disk. */
     private record Loss(long acknowledged, String found) {
         boolean lost() {
             return !found.startsWith("found ") || Long.parseLong(found.substring("found ".length())) < acknowledged;
@@ -51,7 +51,7 @@ class PowerLossTest {
         }
     }
 
-    /** The proof of the proof: a store that does not wait for the disk is caught. */
+    /** Validates the test itself: it must catch a store that does not sync. */
     @Test
     void aStoreThatDoesNotSyncItsLogIsCaught() throws Exception {
         var loss = lose(1, 1_000_000, 40, RaftStore.Sync.NOT_THE_LOG);

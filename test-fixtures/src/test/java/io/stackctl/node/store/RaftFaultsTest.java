@@ -31,9 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Clients write and read a register through managers that are cut off, delayed, killed, restarted and
- * replaced, and whose disks are slow, in a seeded order. After each fault everything that was acknowledged is there.
- * {@code -Draft.seeds=N} runs more, {@code -Draft.seed=S} one.
+ * Clients write and read a register while managers are partitioned, delayed, killed, restarted, replaced or given slow
+ * disks, in a seeded order. Every acknowledged write must survive each fault. {@code -Draft.seeds=N} runs more seeds,
+ * {@code -Draft.seed=S} runs one.
  */
 @Tag("store")
 class RaftFaultsTest {
@@ -91,7 +91,7 @@ class RaftFaultsTest {
         }
     }
 
-    /** Time passes by what clients get done; while they get nothing done, by the clock. */
+    /** Waits until clients have completed enough operations, or for a fixed time if they make no progress. */
     private void awaitOperations() {
         int wanted = history.size() + OPERATIONS_BETWEEN;
         long end = System.nanoTime() + BETWEEN.toNanos();
@@ -106,13 +106,13 @@ class RaftFaultsTest {
                 .allMatch(request -> state.requests().contains(request));
     }
 
-    /** Another manager takes the place of one. */
+    /** Replaces a manager with a new one. */
     private static void exchange(RaftGroup group, RaftGroup.Member gone, int number) throws Exception {
         group.heal();
         group.exchange(gone, group.peer(group.founders() + number, 1), VOTER_CHANGE);
     }
 
-    /** One client: a write or a read at a time, each on a manager of its choice. */
+    /** A client that does one write or read at a time, each on a random manager. */
     private final class Client implements Runnable {
         private final RaftGroup group;
         private final String name;
@@ -154,7 +154,7 @@ class RaftFaultsTest {
             }
         }
 
-        /** As the one loop of a manager does it: one proposal at a time, computed from the state of that moment. */
+        /** Like a manager's control loop, makes one proposal at a time, computed from the current state. */
         private void write(RaftGroup.Member member) throws InterruptedException {
             var term = member.leads();
             if (term.isEmpty()) {

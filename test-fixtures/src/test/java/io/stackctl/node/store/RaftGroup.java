@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** Several managers in one process, each with its folder, over a network that can be cut. */
+/** Several managers in one process, each with its own directory, on a network that can be partitioned. */
 final class RaftGroup implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration FRESH = Duration.ofMillis(500);
@@ -34,7 +34,9 @@ final class RaftGroup implements AutoCloseable {
             return store.quorum().orElseThrow();
         }
 
-        /** The term in which it leads, as it was told; empty once it was told that it no longer does. */
+        /**
+         * Returns the term in which this manager was notified that it is the leader; empty once it has stepped down.
+         */
         Optional<Long> leads() {
             return recorder.leads();
         }
@@ -61,7 +63,7 @@ final class RaftGroup implements AutoCloseable {
     private int killed;
     private boolean governed;
     private final Map<NodeId, Member> members = new ConcurrentSkipListMap<>();
-    /** jraft knows its nodes by name over the whole process; tests beside this one have theirs. */
+    /** jraft's node names are global to the process, so concurrent tests need distinct names. */
     private final String prefix = "m" + UUID.randomUUID().toString().substring(0, 8) + "-";
 
     RaftGroup(Path folder, int founders, SnapshotRule rule) throws Exception {
@@ -87,12 +89,12 @@ final class RaftGroup implements AutoCloseable {
         return List.copyOf(members.values());
     }
 
-    /** Starts a manager of the first hour again, with the disk that it had. */
+    /** Restarts a founding manager with its previous disk. */
     Member start(int number) throws Exception {
         return start(peer(number, 1), founders, disk(peer(number, 1)));
     }
 
-    /** Starts a manager that waits to be taken in. */
+    /** Starts a manager that waits to be added as a voter. */
     Member join(Peer peer) throws Exception {
         return start(peer, List.of(), disk(peer));
     }
@@ -126,7 +128,7 @@ final class RaftGroup implements AutoCloseable {
                 faults::add);
     }
 
-    /** Founds a cluster of all members, and makes whole managers of them, which clients can call. */
+    /** Initializes a cluster of all members, and restarts them as complete managers that clients can call. */
     void govern() throws Exception {
         var changes = Founding.by(founders);
         Await.until("the cluster is founded", PATIENCE, () -> isFounded(awaitLeader(), changes));
@@ -136,7 +138,7 @@ final class RaftGroup implements AutoCloseable {
         }
     }
 
-    /** Makes the first transaction of a cluster, unless it is there. */
+    /** Proposes the cluster's first transaction, unless it is already applied. */
     static boolean isFounded(Member leader, List<Change> changes) {
         var state = leader.store().state();
         var term = leader.leads();
@@ -148,16 +150,16 @@ final class RaftGroup implements AutoCloseable {
             var found = new Transaction(state.revision(), Instant.EPOCH, "found", request, changes);
             return leader.store().propose(found, term.get()) instanceof ProposalOutcome.Applied;
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts a test", e);
+            throw new IllegalStateException("the test was interrupted", e);
         }
     }
 
-    /** Those of all members that ever ran. */
+    /** Returns the recorders of all members that ever ran. */
     List<Recorder> recorders() {
         return List.copyOf(recorders);
     }
 
-    /** What should have ended a manager's process. */
+    /** Returns the fatal errors that would have ended a manager's process. */
     List<Throwable> faults() {
         return List.copyOf(faults);
     }
@@ -169,7 +171,7 @@ final class RaftGroup implements AutoCloseable {
         start(member.peer, founders, new Disk(member.disk.folder()));
     }
 
-    /** Kills a manager where it stands, and starts it again: it hands nothing over, and nothing that its closing writes is there. */
+    /** Kills and restarts a manager. It does not transfer leadership, and anything that it writes on close is lost. */
     void killAndStart(Member member) throws Exception {
         isolate(member);
         network.stopServing(member.peer.node());
@@ -179,12 +181,12 @@ final class RaftGroup implements AutoCloseable {
         start(member.peer, founders, left);
     }
 
-    /** A manager that was stopped is there again, with some disk of its own. */
+    /** Starts a stopped manager again with the given disk. */
     Member back(Peer peer, Disk disk) throws Exception {
         return start(peer, List.of(), disk);
     }
 
-    /** A newcomer votes in the place of a manager. What does not come about in time is left as it is. */
+    /** Replaces a voter with a new manager. A step that times out is not retried. */
     void exchange(Member gone, Peer newcomer, Duration limit) throws Exception {
         var next = join(newcomer);
         if (awaitLeader().quorum().add(next.peer, limit) instanceof Quorum.Voted.Done) {
@@ -198,7 +200,10 @@ final class RaftGroup implements AutoCloseable {
         members().stream().filter(member -> !voters.contains(member.peer)).forEach(this::stop);
     }
 
-    /** A snapshot cuts the log up to the one before it: what was written before is in none of them any more. */
+    /**
+     * Takes two snapshots, because a snapshot truncates the log only up to the previous one. Earlier writes are then in
+     * no member's log.
+     */
     void cutLog() throws InterruptedException {
         for (int snapshots = 0; snapshots < 2; snapshots++) {
             write(1);
@@ -210,12 +215,12 @@ final class RaftGroup implements AutoCloseable {
         }
     }
 
-    /** A change of who votes, asked for as an operator does. */
+    /** A change of the voters, as an operator requests it. */
     interface VoterChange {
         Quorum.Voted of(Quorum quorum) throws InterruptedException;
     }
 
-    /** Asks anew where another leads by now: a pause of the whole process ends a lead. */
+    /** Retries if the leader has changed, because a pause of the whole process can end a term. */
     Quorum.Voted vote(VoterChange change) throws InterruptedException {
         var voted = change.of(awaitLeader().quorum());
         while (voted instanceof Quorum.Voted.NotLeader) {
@@ -224,13 +229,13 @@ final class RaftGroup implements AutoCloseable {
         return voted;
     }
 
-    /** Links and disks are as they should be. */
+    /** Restores all links and disks to normal. */
     void heal() {
         network.heal();
         members.values().forEach(member -> member.disk.pace(() -> Duration.ZERO));
     }
 
-    /** Ends a manager without a word to the others: nothing of it is heard first, then it closes. */
+    /** Stops a manager without notifying the others: isolates it first, and then closes it. */
     void stopSilently(Member member) {
         isolate(member);
         network.stopServing(member.peer.node());
@@ -244,7 +249,7 @@ final class RaftGroup implements AutoCloseable {
         members.remove(member.peer.node());
     }
 
-    /** Everything to and from it is lost. */
+    /** Drops all traffic to and from the member. */
     void isolate(Member member) {
         for (var other : members.values()) {
             if (!other.equals(member)) {
@@ -253,7 +258,7 @@ final class RaftGroup implements AutoCloseable {
         }
     }
 
-    /** The one that leads, and that a majority follows. */
+    /** Waits for a leader that a majority follows. */
     Member awaitLeader() {
         return Await.value(
                 "a leader",
@@ -263,7 +268,7 @@ final class RaftGroup implements AutoCloseable {
                         .findFirst());
     }
 
-    /** One that is just starting follows nobody yet. */
+    /** A manager that is still starting has no leader yet. */
     private boolean followed(Member leader) {
         long followers = members.values().stream()
                 .filter(member ->
@@ -273,14 +278,14 @@ final class RaftGroup implements AutoCloseable {
     }
 
     /**
-     * Writes the next row of the numbered writes on whoever leads, until one is acknowledged, or is there: the fate of one
-     * may be unknown when its leader lost the lead, and the next leader has it.
+     * Writes the next {@code count} numbered writes through the current leader. Retries each until it is acknowledged
+     * or visible, because a write with an unknown outcome may have reached the next leader.
      */
     void write(int count) throws InterruptedException {
         write(count, Writes::next);
     }
 
-    /** The same, each with that content instead of its own. */
+    /** Like {@link #write(int)}, but every write has the given content. */
     void write(int count, byte[] content) throws InterruptedException {
         write(count, state -> Writes.write(state, Writes.last(state) + 1, content));
     }
@@ -289,7 +294,7 @@ final class RaftGroup implements AutoCloseable {
         for (int written = 0; written < count; written++) {
             long wanted = Writes.last(awaitLeader().store.state()) + 1;
             while (!isWritten(awaitLeader(), wanted, next)) {
-                // Another try, on the leader of then.
+                // Retry on the current leader.
             }
         }
     }
@@ -304,11 +309,11 @@ final class RaftGroup implements AutoCloseable {
         return leader.store.propose(next.apply(state), term.get()) instanceof ProposalOutcome.Applied;
     }
 
-    /** The state of a member that is sure to know everything. Where too many are away for that, the network heals first. */
+    /** Returns the state of a member that is known to be up to date. Heals the network first if there is no quorum. */
     ClusterState everythingKnown() {
         return known().orElseGet(() -> {
             heal();
-            return Await.value("somebody knows everything", PATIENCE, this::known);
+            return Await.value("a member is up to date", PATIENCE, this::known);
         });
     }
 
@@ -320,13 +325,13 @@ final class RaftGroup implements AutoCloseable {
                     return Optional.of(member.store.state());
                 }
             } catch (InterruptedException e) {
-                throw new IllegalStateException("nobody interrupts a test", e);
+                throw new IllegalStateException("the test was interrupted", e);
             }
         }
         return Optional.empty();
     }
 
-    /** Waits until each has the same state, and returns it. */
+    /** Waits until all members have the same state, and returns it. */
     ClusterState awaitAgreement() {
         var leader = awaitLeader();
         var state = leader.store.state();
@@ -340,7 +345,7 @@ final class RaftGroup implements AutoCloseable {
 
     @Override
     public void close() {
-        // Nobody hands over to one that is about to go as well.
+        // Prevent leadership transfers to members that are about to stop as well.
         members().forEach(this::isolate);
         members.values().parallelStream().forEach(member -> member.close());
         network.close();

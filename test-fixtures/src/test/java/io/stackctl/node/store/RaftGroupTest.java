@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Several managers: what one acknowledges all have, whoever dies, stays away, or is cut off. */
+/** With several managers, an acknowledged write reaches all of them despite crashes, downtime and partitions. */
 @Tag("store")
 class RaftGroupTest {
     private static final SnapshotRule OFTEN = new SnapshotRule(20, Long.MAX_VALUE);
@@ -52,7 +52,7 @@ class RaftGroupTest {
 
             var next = group.awaitLeader();
             assertThat(next.peer()).isNotEqualTo(leader.peer());
-            // Without a vote in between: exactly the next term.
+            // No other election happened in between, so this is exactly the next term.
             assertThat(next.leads()).contains(term + 1);
         }
     }
@@ -80,7 +80,8 @@ class RaftGroupTest {
                     group.network.cut(mute.peer().node(), other.peer().node());
                 }
             }
-            Await.until("it no longer leads", LIMIT, () -> mute.leads().isEmpty());
+            Await.until(
+                    "the old leader has stepped down", LIMIT, () -> mute.leads().isEmpty());
             group.write(10);
             group.network.heal();
             assertThat(Writes.last(group.awaitAgreement())).isEqualTo(20);
@@ -97,7 +98,8 @@ class RaftGroupTest {
                     group.network.cut(other.peer().node(), deaf.peer().node());
                 }
             }
-            Await.until("it no longer leads", LIMIT, () -> deaf.leads().isEmpty());
+            Await.until(
+                    "the old leader has stepped down", LIMIT, () -> deaf.leads().isEmpty());
             group.write(10);
             group.network.heal();
             assertThat(Writes.last(group.awaitAgreement())).isEqualTo(20);
@@ -112,13 +114,16 @@ class RaftGroupTest {
                     .filter(member -> !member.equals(leader))
                     .findFirst()
                     .orElseThrow();
-            Await.until("all answer", LIMIT, () -> leader.quorum().answering().size() == 3);
+            Await.until(
+                    "all managers respond",
+                    LIMIT,
+                    () -> leader.quorum().answering().size() == 3);
             assertThat(follower.quorum().answering()).isEmpty();
             group.stopSilently(follower);
-            // After a pause of the whole process it may be another who leads, and for a moment nobody counts as
-            // answering.
+            // After a pause of the whole process the leader may have changed, and for a moment no manager counts as
+            // responding.
             Await.until(
-                    "it alone is missed",
+                    "only the stopped manager is unreachable",
                     Duration.ofSeconds(5),
                     () -> Set.copyOf(group.awaitLeader().quorum().answering())
                             .equals(group.members().stream()
@@ -135,7 +140,7 @@ class RaftGroupTest {
             var state = leader.store().state();
             group.members().forEach(group::isolate);
             Await.until(
-                    "nobody leads",
+                    "there is no leader",
                     LIMIT,
                     () -> group.members().stream()
                             .allMatch(member -> member.leads().isEmpty()));
@@ -169,7 +174,9 @@ class RaftGroupTest {
             var back = group.start(number);
 
             assertThat(Writes.last(group.awaitAgreement())).isEqualTo(112);
-            assertThat(back.recorder().restored).as("it came as a snapshot").isNotEmpty();
+            assertThat(back.recorder().restored)
+                    .as("the state arrived as a snapshot")
+                    .isNotEmpty();
             group.stop(back);
             group.write(1);
             group.start(number);
@@ -190,8 +197,7 @@ class RaftGroupTest {
 
             assertThat(first.quorum().voters()).containsExactlyInAnyOrder(first.peer(), second.peer(), third.peer());
             group.write(5);
-            // A newcomer votes for those that it knows to be voters: until it has read who they are, it votes for
-            // nobody.
+            // A new manager votes only for known voters, so it cannot vote until it has read the configuration.
             group.awaitAgreement();
             group.stopSilently(first);
             group.write(5);

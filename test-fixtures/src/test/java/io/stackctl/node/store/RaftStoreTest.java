@@ -91,7 +91,10 @@ class RaftStoreTest {
         assertThat(recorder.fatal).isEmpty();
     }
 
-    /** Whoever asked before the end may read after it, and then nothing older than it waited for. */
+    /**
+     * A read that started before the close may finish after it, and must not see a state older than the one it waited
+     * for.
+     */
     @Test
     void aStoreThatIsClosedStillTellsWhatItKnew() throws Exception {
         var left = write(3, SnapshotRule.NORMAL);
@@ -105,7 +108,7 @@ class RaftStoreTest {
     @Test
     void aSnapshotStandsForTheEntriesBeforeIt() throws Exception {
         write(50, OFTEN);
-        // One that takes long keeps the next from being made.
+        // A slow snapshot prevents the next one from being taken.
         var keeping = new Recorder();
         try (var store = store(self, keeping, OFTEN)) {
             store.start(keeping);
@@ -124,7 +127,7 @@ class RaftStoreTest {
         }
     }
 
-    /** Its daemon takes calls by then: whoever made one heard of a fault of ours. */
+    /** The daemon already accepts calls at that point, and they must not fail with an internal error. */
     @Test
     void aStoreThatStillReadsItsLogHasNobodyToAsk() throws Exception {
         write(30, OFTEN);
@@ -154,7 +157,10 @@ class RaftStoreTest {
         }
     }
 
-    /** A store that forgot its raft before raft had ended waited for ever for the snapshot that it could not write. */
+    /**
+     * If the store released its Raft node before Raft had stopped, it would wait forever for a snapshot that it cannot
+     * write.
+     */
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aStoreIsClosedWhileASnapshotIsTaken() throws Exception {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Keeps what a store tells. */
+/** Records a store's notifications. */
 final class Recorder implements Store.Listener, FatalExit {
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -30,7 +30,7 @@ final class Recorder implements Store.Listener, FatalExit {
         leads = Optional.empty();
     }
 
-    /** The term in which this manager leads now. */
+    /** Returns the current term if this manager is the leader. */
     Optional<Long> leads() {
         return leads;
     }
@@ -50,7 +50,7 @@ final class Recorder implements Store.Listener, FatalExit {
         fatal.add((StoreException) cause);
     }
 
-    /** The term, once this manager leads. */
+    /** Waits until this manager is the leader, and returns the term. */
     long awaitTerm() {
         return Await.value(
                 "leadership", PATIENCE, () -> terms.isEmpty() ? Optional.empty() : Optional.of(terms.getLast()));
@@ -58,13 +58,13 @@ final class Recorder implements Store.Listener, FatalExit {
 
     StoreException awaitFatal() {
         return Await.value(
-                "the end of the store",
+                "a fatal store error",
                 PATIENCE,
                 () -> fatal.isEmpty() ? Optional.empty() : Optional.of(fatal.getFirst()));
     }
 
-    /** Waits until this manager leads, or never will. */
+    /** Waits until this manager is the leader or has failed. */
     void awaitEnd() {
-        Await.until("leadership or the end", PATIENCE, () -> !terms.isEmpty() || !fatal.isEmpty());
+        Await.until("leadership or a fatal error", PATIENCE, () -> !terms.isEmpty() || !fatal.isEmpty());
     }
 }

@@ -22,11 +22,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * A client whose register is a setting of the cluster. It asks any manager, and loses patience at any time. What it began to
- * write it asks for again, with the same id, until it is answered.
+ * A client that uses a cluster setting as its register. It calls random managers with random deadlines, and retries
+ * each write with the same request ID until it gets a response.
  */
 final class RegisterClient implements Runnable {
-    /** A write that was answered. */
+    /** A write that got a response. */
     record Written(UpdateClusterRequest message, long began, long ended, long revision) {
         RequestId request() {
             return new RequestId(message.getRequestId());
@@ -37,7 +37,7 @@ final class RegisterClient implements Runnable {
         }
     }
 
-    /** Whoever hears one of these may ask again. */
+    /** The status codes after which a client may retry. */
     private static final Set<Status.Code> PASSING =
             EnumSet.of(Status.Code.UNAVAILABLE, Status.Code.ABORTED, Status.Code.DEADLINE_EXCEEDED);
 
@@ -99,12 +99,14 @@ final class RegisterClient implements Runnable {
                                 .map(String::valueOf))));
     }
 
-    /** As one does whose answer was lost: it hears the first one again, and nothing else happens. */
+    /**
+     * Repeats a request as if its response was lost. The client must get the original response, and nothing may change.
+     */
     private void askAgain() {
         if (!written.isEmpty()) {
             var old = written.get(random.nextInt(written.size()));
             assertThat(answer(old.message))
-                    .as("the second answer to " + old.request())
+                    .as("the second response to " + old.request())
                     .isEqualTo(old.revision);
         }
     }

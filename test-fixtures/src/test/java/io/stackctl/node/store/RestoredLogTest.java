@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Raft data that was made from a state: a store leads on it, and keeps it like any other. */
+/** A store can become the leader on Raft data that was created from a state, and maintains that data as usual. */
 @Tag("store")
 class RestoredLogTest {
     private static final Peer SELF = new Peer(new NodeId("restored"), 2);

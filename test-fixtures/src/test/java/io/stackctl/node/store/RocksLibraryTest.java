@@ -12,7 +12,7 @@ class RocksLibraryTest {
     @TempDir
     private Path temporary;
 
-    /** Ends as a killed daemon does, once it has the library. */
+    /** Loads the native library and then exits like a killed daemon. */
     static final class Killed {
         private Killed() {}
 

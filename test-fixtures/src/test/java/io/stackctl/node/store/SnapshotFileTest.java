@@ -29,7 +29,7 @@ class SnapshotFileTest {
         for (int number = 0; number < 400; number++) {
             state = state.with(records.next(Change.class));
         }
-        // What the cluster writes is what this version reads, not any number.
+        // Replace the random format number with one that this version can read.
         state = state.with(new Change.PutSettings(state.settings().withFormat(LogFormat.HIGHEST)));
         return state.restoredAs(new Revision(812), Instant.ofEpochSecond(1_800_000_000, 7));
     }

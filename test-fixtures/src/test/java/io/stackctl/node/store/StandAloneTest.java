@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A manager whose others are gone: it goes on alone when it is told to, and nobody takes that back. */
+/** A manager that has lost all other managers continues alone on request, and the others cannot undo that. */
 @Tag("store")
 class StandAloneTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -37,7 +37,10 @@ class StandAloneTest {
                     group.stopSilently(other);
                 }
             }
-            Await.until("it no longer leads", LIMIT, () -> survivor.leads().isEmpty());
+            Await.until(
+                    "the survivor has stepped down",
+                    LIMIT,
+                    () -> survivor.leads().isEmpty());
 
             assertThat(survivor.quorum().standAlone()).isEqualTo(new Quorum.Voted.Done());
             group.write(5);
@@ -48,7 +51,7 @@ class StandAloneTest {
         }
     }
 
-    /** It read its log, and knows of no entry whether it was acknowledged: all of them count. */
+    /** After a restart it cannot know which log entries were acknowledged, so it keeps all of them. */
     @Test
     void aManagerThatStartedAloneGoesOnWithItsWholeLogAndStaysAloneAfterARestart() throws Exception {
         try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
@@ -61,7 +64,8 @@ class StandAloneTest {
             assertThat(Writes.last(started.store().state())).isZero();
 
             assertThat(started.quorum().standAlone()).isEqualTo(new Quorum.Voted.Done());
-            Await.until("it leads", LIMIT, () -> started.leads().isPresent());
+            Await.until(
+                    "the survivor is the leader", LIMIT, () -> started.leads().isPresent());
             assertThat(Writes.last(started.store().state())).isEqualTo(20);
 
             group.restart(started);
@@ -72,7 +76,7 @@ class StandAloneTest {
         }
     }
 
-    /** With certificates that have all ended nobody could be elected, and the log is read only after an election. */
+    /** If all certificates have expired, no leader can be elected, and the log is applied only after an election. */
     @Test
     void aManagerThatStartsAloneKnowsWhatItCertifiesItselfWith() throws Exception {
         try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
@@ -101,7 +105,7 @@ class StandAloneTest {
         }
     }
 
-    /** It gets the whole young log at once. */
+    /** The new manager receives the whole, still short log at once. */
     @Test
     void aManagerThatJoinedAYoungClusterKnowsWhatItCertifiesItselfWith() throws Exception {
         try (var group = new RaftGroup(folder, 1, SnapshotRule.NORMAL)) {
@@ -132,7 +136,10 @@ class StandAloneTest {
         }
     }
 
-    /** Two of three lost power; the third went on alone; then they are back, with their old data and a majority of before. */
+    /**
+     * Two of three managers lose power and the third is recovered. Then the two return with their old data and a quorum
+     * of the old group.
+     */
     @Test
     void managersThatWereGivenUpDoNotTakeTheLeadFromTheOneThatWentOnAlone() throws Exception {
         try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
@@ -140,21 +147,25 @@ class StandAloneTest {
             group.awaitAgreement();
             var survivor = group.members().getFirst();
             group.members().stream().skip(1).toList().forEach(group::stopSilently);
-            // A lead that it had among the others ends with them, and what is proposed in it is refused.
-            Await.until("it no longer leads", LIMIT, () -> survivor.leads().isEmpty());
+            // Its leadership of the old group ends without the others, and proposals in that term are rejected.
+            Await.until(
+                    "the survivor has stepped down",
+                    LIMIT,
+                    () -> survivor.leads().isEmpty());
             assertThat(survivor.quorum().gaveUp(group.peer(1, 1))).isFalse();
             assertThat(survivor.quorum().standAlone()).isEqualTo(new Quorum.Voted.Done());
             assertThat(survivor.quorum().gaveUp(group.peer(1, 1))).isTrue();
-            Await.until("it leads", LIMIT, () -> survivor.leads().isPresent());
+            Await.until(
+                    "the survivor is the leader", LIMIT, () -> survivor.leads().isPresent());
             long term = survivor.leads().orElseThrow();
             assertThat(survivor.store().propose(Writes.next(survivor.store().state()), term))
                     .isInstanceOf(ProposalOutcome.Applied.class);
 
             group.network.heal();
             var back = List.of(group.start(1), group.start(2));
-            // What they write goes to all that they take for voters.
+            // They replicate their writes to every manager that they consider a voter.
             Await.until(
-                    "they have a leader of their own, which writes",
+                    "the returned managers elect their own leader, which writes",
                     LIMIT,
                     () -> back.stream().anyMatch(StandAloneTest::writes));
             assertThat(survivor.quorum().add(group.peer(1, 1), LIMIT)).isInstanceOf(Quorum.Voted.Failed.class);
@@ -164,7 +175,7 @@ class StandAloneTest {
         }
     }
 
-    /** On busy processors a lead may end as soon as it was looked at. */
+    /** On busy CPUs, leadership may end right after it was checked. */
     private static boolean writes(RaftGroup.Member member) {
         var term = member.leads();
         try {
@@ -172,7 +183,7 @@ class StandAloneTest {
                     && member.store().propose(Writes.next(member.store().state()), term.get())
                             instanceof ProposalOutcome.Applied;
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts a test", e);
+            throw new IllegalStateException("the test was interrupted", e);
         }
     }
 

@@ -23,9 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * An entry of the log and a snapshot as each format writes them, kept as files: every later version has to read them. A
- * change of the format makes a new number and new files beside these. {@code -Dgolden.update=true} writes those of the
- * newest anew, which is right only while no version that writes the format was released.
+ * Golden files with a log entry and a snapshot in each format, which every later version must be able to read. A format
+ * change needs a new number and new files. {@code -Dgolden.update=true} regenerates the files of the newest format; use
+ * it only until a version that writes that format is released.
  */
 class StoredFormatsTest {
     private static final Path FOLDER = Path.of("src/test/resources/store");

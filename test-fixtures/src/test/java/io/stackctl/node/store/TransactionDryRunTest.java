@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What must not enter the log is found before it does. */
+/** A transaction that must not enter the Raft log is detected beforehand. */
 class TransactionDryRunTest {
     private final Task task = ofFormatOne(RandomRecords.full(new Random(1)).next(Task.class));
 
@@ -58,7 +58,7 @@ class TransactionDryRunTest {
         assertThat(rehearse(2, List.of("no memory controller"))).isInstanceOf(TransactionDryRun.Passed.class);
     }
 
-    /** One manager founds a cluster, and reads what it writes itself. */
+    /** A single manager initializes the cluster, and it can read its own format. */
     @Test
     void aNewClusterBeginsWithTheNewestFormat() {
         var founded = new ClusterSettings(

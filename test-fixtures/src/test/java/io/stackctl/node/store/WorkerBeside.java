@@ -27,8 +27,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The session of a worker with a manager that believes for ever that it leads, as one does whose machine was paused. Its
- * own log is in memory; the other managers that it may ask are those of a raft group.
+ * A worker's session with a manager that never notices that it lost leadership, as after a pause of its host. The
+ * manager's own log is in memory, but its quorum checks go to a real Raft group.
  */
 final class WorkerBeside implements AutoCloseable, StreamObserver<ManagerMessage> {
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -62,19 +62,19 @@ final class WorkerBeside implements AutoCloseable, StreamObserver<ManagerMessage
                 .build());
     }
 
-    /** A heartbeat that asks for an acknowledgement, as agents with leased tasks send it. */
+    /** Sends a heartbeat that requests an acknowledgment, as agents with leased tasks do. */
     void beat(long number) {
         session.onNext(AgentMessage.newBuilder()
                 .setHeartbeat(Heartbeat.newBuilder().setNumber(number))
                 .build());
     }
 
-    /** Heartbeats behind which a majority stands, by the manager's word. */
+    /** Returns the heartbeats that the manager reported as confirmed by a quorum. */
     List<Long> acknowledged() {
         return List.copyOf(acknowledged);
     }
 
-    /** The manager's own heartbeats, which renew nothing. */
+    /** Returns the number of the manager's own heartbeats, which do not renew leases. */
     int signsOfLife() {
         return signsOfLife.get();
     }
@@ -103,7 +103,9 @@ final class WorkerBeside implements AutoCloseable, StreamObserver<ManagerMessage
         manager.close();
     }
 
-    /** The questions go to the group; its voters stay as they are, whatever this manager's own log says of them. */
+    /**
+     * Passes quorum checks to the group, but never changes the group's voters, regardless of this manager's own log.
+     */
     private record OnlyAsked(Peer self, Quorum group) implements Quorum {
         @Override
         public Optional<Peer> leader() {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The parent's end of one {@link WriterProcess}. */
+/** Controls one {@link WriterProcess} from the parent process. */
 final class Writer {
     private final Process process;
     private final Thread reading;
@@ -67,29 +67,29 @@ final class Writer {
         }
     }
 
-    /** What the process found when it had opened the store. */
+    /** Returns what the process found when it opened the store. */
     String awaitFirstLine() {
-        return Await.value("the store of the writer", Recorder.PATIENCE, () -> {
+        return Await.value("the writer opens its store", Recorder.PATIENCE, () -> {
             if (lines().isEmpty() && !process.isAlive() && !reading.isAlive()) {
-                return Optional.of(String.join("\n", lines()) + "ended with " + process.exitValue());
+                return Optional.of(String.join("\n", lines()) + "exited with code " + process.exitValue());
             }
             return lines().stream().findFirst();
         });
     }
 
     void awaitLines(int count) {
-        Await.until(count + " lines of the writer", Recorder.PATIENCE, () -> lines().size() >= count);
+        Await.until(count + " lines from the writer", Recorder.PATIENCE, () -> lines().size() >= count);
     }
 
-    /** SIGKILL; returns when the process is gone and all that it said was read. */
+    /** Sends SIGKILL, and returns once the process has exited and all its output has been read. */
     void kill() throws InterruptedException {
-        // Process.destroyForcibly would close the pipe with what it still holds.
+        // Process.destroyForcibly would close the pipe and discard unread output.
         process.toHandle().destroyForcibly();
         process.waitFor();
         reading.join();
     }
 
-    /** The highest number that it said was there: found or written; 0 for none. */
+    /** Returns the highest write number that the process reported as found or written; 0 if there is none. */
     long acknowledged() {
         return lines().stream()
                 .filter(line -> line.startsWith("wrote ") || line.startsWith("found "))

@@ -8,13 +8,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A process to be killed: opens the store, says what it found, and writes until it dies. Its standard output has one line
- * for each event: {@code found LAST} or {@code broken WHY} once it leads, {@code wrote NUMBER} for each acknowledged write.
+ * A process that opens the store, prints what it found, and writes until it is killed. It prints one line per event:
+ * {@code found LAST} or {@code broken WHY} once it is the leader, and {@code wrote NUMBER} for each acknowledged write.
  */
 final class WriterProcess {
     private WriterProcess() {}
 
-    /** Arguments: folder, entries between snapshots, what to sync, and whether to write or only to look. */
+    /**
+     * Arguments: the directory, the number of entries between snapshots, the sync mode, and whether to write or only to
+     * read.
+     */
     public static void main(String[] arguments) throws Exception {
         var folder = Path.of(arguments[0]);
         var rule = new SnapshotRule(Integer.parseInt(arguments[1]), Long.MAX_VALUE);

@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * A numbered row of transactions. Each puts a config whose content follows from its number, answers the request of that
- * number, and forgets the one that is {@link #KEPT} older: so a state tells whether it has all that was acknowledged.
+ * A numbered sequence of transactions. Each stores a config whose content derives from its number, records the request
+ * with that number, and removes the write that is {@link #KEPT} older. A state therefore shows whether it has every
+ * acknowledged write.
  */
 final class Writes {
     static final int KEPT = 400;
@@ -56,7 +57,7 @@ final class Writes {
         return new Transaction(state.revision(), AT, "write " + number, List.of(request(number)), changes);
     }
 
-    /** What is wrong with the state; empty when it holds the last writes, all and as they were written. */
+    /** Describes what is wrong with the state; empty if it holds all recent writes unchanged. */
     static Optional<String> wrong(ClusterState state) {
         long last = last(state);
         long first = Math.max(1, last - KEPT + 1);
@@ -72,7 +73,7 @@ final class Writes {
             if (!state.requests().contains(request(number))
                     || config.isEmpty()
                     || !config.get().content().equals(Bytes.of(content(number)))) {
-                return Optional.of("write " + number + " of " + last + " is not there as it was written");
+                return Optional.of("write " + number + " of " + last + " is missing or changed");
             }
         }
         return Optional.empty();

@@ -1,4 +1,6 @@
-/** Proofs over the store: what it acknowledged survives crashes, power failures and full disks, or it says why not. */
+/**
+ * Durability tests: acknowledged writes survive crashes, power failures and full disks, or the store reports why not.
+ */
 @NullMarked
 package io.stackctl.node.store;
 

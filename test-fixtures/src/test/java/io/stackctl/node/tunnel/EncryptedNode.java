@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The data path of one of two nodes with an encrypted network, as the daemon makes it. {@link EncryptedTunnelTest} runs it twice in an
- * emulated machine, each in a network namespace. The public keys go by files, as managers would carry them; the bridge, which is the engine's
- * elsewhere, has the address of a container.
+ * Sets up the data path of one of two nodes with an encrypted network, as the daemon does. {@link EncryptedTunnelTest}
+ * runs it twice in an emulated machine, each in its own network namespace. The nodes exchange public keys through files
+ * instead of managers. The bridge, which the engine normally creates, has a container's address.
  *
- * <p>Arguments: this node's number, the other's, and how many bytes a packet of a container may have.
+ * <p>Arguments: this node's number, the other node's number, and the containers' MTU.
  */
 final class EncryptedNode {
     private static final NetworkId NETWORK = new NetworkId("encrypted");
     private static final Path KEYS = Path.of("/run");
     private static final Path WG = Path.of("/usr/bin/wg");
-    /** An emulated processor is slow. */
+    /** An emulated CPU is slow. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private EncryptedNode() {}
@@ -39,7 +39,7 @@ final class EncryptedNode {
         int mtu = Integer.parseInt(arguments[2]);
         var tunnels = new Tunnels(new NodeId("node-" + own), "");
         var file = KEYS.resolve("key-" + own);
-        // A daemon that comes back follows what it kept before it describes itself.
+        // A restarted daemon applies its saved state before it describes itself.
         boolean first = !Files.exists(file);
         if (first) {
             var key = tunnels.describe().orElseThrow().wireguardKey();
@@ -76,7 +76,7 @@ final class EncryptedNode {
                     nodes.picture(Map.of(), List.copyOf(picture.networks().values())));
             tunnels.follow(picture);
             if (tunnels.isStale()) {
-                throw new IllegalStateException("its peers were taken, and it does not follow");
+                throw new IllegalStateException("the peers were accepted, but the node is out of sync");
             }
         }
         System.out.println("node " + own + " follows with key " + key + ", the other answers: "
@@ -94,19 +94,19 @@ final class EncryptedNode {
         }
         Files.move(away, WG);
         if (!tunnels.isStale()) {
-            throw new IllegalStateException("its peers were refused, and it follows");
+            throw new IllegalStateException("the peers were rejected, but the node reports that it is in sync");
         }
     }
 
     private static void followWhileThePortIsTaken(Tunnels tunnels, NodePicture picture) throws SocketException {
         try (var _ = new DatagramSocket(ClusterSettings.WIREGUARD_PORT)) {
             tunnels.follow(picture);
-            throw new IllegalStateException("the port was taken, and nobody said so");
+            throw new IllegalStateException("the port was in use, but no error was reported");
         } catch (SocketException unexpected) {
             throw unexpected;
         } catch (IOException said) {
             if (!String.valueOf(said.getMessage()).startsWith("cannot bind UDP port 4788")) {
-                throw new IllegalStateException("the port was taken", said);
+                throw new IllegalStateException("unexpected error for a port that is in use", said);
             }
         }
     }

@@ -10,8 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The kernel of the machine that tests may have no WireGuard. So two nodes' data paths run in an emulated one, with the distribution's own
- * kernel: {@code encrypted.sh} sends a text from one to the other, listens on the cable between them, and looks for it there.
+ * The test host's kernel may lack WireGuard, so the data paths of two nodes run in an emulated machine with the
+ * distribution's kernel. {@code encrypted.sh} sends a text from one node to the other, captures the traffic between
+ * them, and searches it for the text.
  */
 @Tag("cluster")
 class EncryptedTunnelTest {

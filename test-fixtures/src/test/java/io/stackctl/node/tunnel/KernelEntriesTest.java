@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In a network of its own, where anybody may take away what a daemon has made. */
+/** Runs in its own network namespace, where the test can remove what a daemon has created. */
 @Tag("e2e")
 class KernelEntriesTest {
     private static final String DEVICES = """

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** A node whose rules and routes are taken away, as {@link TunnelsTest} runs it in a network of its own. Prints what came back. */
+/**
+ * A node whose routing rules and routes are deleted. Prints whether they were restored. {@link TunnelsTest} runs it in
+ * its own network namespace.
+ */
 final class NodeLosingRoutes {
     private NodeLosingRoutes() {}
 

@@ -27,13 +27,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 
-/** A node whose kernel does not take all that it is told, as {@link TunnelsTest} runs it in a network of its own. Prints what it confirms. */
+/**
+ * A node whose kernel rejects some entries. Prints whether each update was applied. {@link TunnelsTest} runs it in its
+ * own network namespace.
+ */
 final class NodeWithRefusedEntries {
     private static final int MTU = 1390;
     private static final NetworkId ENCRYPTED = new NetworkId("encrypted");
     private static final NetworkId PLAIN = new NetworkId("plain");
 
-    /** A tunnel of IPv4 sends to no such address. */
+    /** An IPv4 tunnel cannot send to this address. */
     private static final String REFUSED = "2001:db8::1";
 
     private NodeWithRefusedEntries() {}
@@ -71,7 +74,7 @@ final class NodeWithRefusedEntries {
         System.exit(0);
     }
 
-    /** With a third container, which is behind the first address, and a third node, which has the second. */
+    /** Adds a third container on the host at address {@code container}, and a third node at address {@code node}. */
     private static NodePicture with(NodePicture picture, String container, String node) {
         var endpoints = new TreeMap<NetworkId, Table<Ipv4Address, String>>(picture.endpoints());
         endpoints.computeIfPresent(PLAIN, (_, known) -> known.with(TwoNodes.container(3), container));

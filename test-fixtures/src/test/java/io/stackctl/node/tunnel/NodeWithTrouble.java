@@ -10,29 +10,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The data path of a node that cannot have its encrypted network, as {@link TunnelsTest} runs it in a network of its own. Prints what it
- * could not do, and what the kernel knows then.
+ * The data path of a node that cannot set up its encrypted network. Prints the errors and the resulting kernel state.
+ * {@link TunnelsTest} runs it in its own network namespace.
  */
 final class NodeWithTrouble {
     private static final int MTU = 1390;
     private static final int DEVICES = 12;
 
-    /** The first two numbers are those of the networks. */
+    /** The networks use the first two VXLAN IDs. */
     private static final int FREE = 2;
 
-    /** Before the others in the order in which networks are followed. */
+    /** Sorts first, so it is applied before the other network. */
     private static final NetworkId ENCRYPTED = new NetworkId("a-encrypted");
 
     private static final NetworkId PLAIN = new NetworkId("b-plain");
 
     private static final NodeId NODE = new NodeId("node-1");
 
-    /** One that another daemon has keeps this one from having any, also where the kernel has WireGuard. */
+    /** An interface that another daemon owns blocks WireGuard for this daemon, even if the kernel supports it. */
     private static final String FOREIGN = "link add vx-wireguard alias another type bridge";
 
     private NodeWithTrouble() {}
 
-    /** Its device of a kind that the kernel removes with the one by which it sends. */
+    /** Returns the command for a device that the kernel removes together with its underlying interface. */
     private static String dependent(int number) {
         return "link add vx-%012x alias %s type vxlan id %d dstport 4789 dev vx-wireguard"
                 .formatted(number, NODE, Vxlan.FIRST + number);

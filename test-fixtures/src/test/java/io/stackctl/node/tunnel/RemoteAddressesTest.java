@@ -32,13 +32,13 @@ class RemoteAddressesTest {
         var first = RemoteAddresses.NONE.next(all, HERE);
         assertThat(first.foreign().keys()).containsExactly(new Ipv4Address(1), new Ipv4Address(3));
 
-        // One moves here, another away.
+        // One address moves to this node, and another moves to a different node.
         var moved = all.with(new Ipv4Address(1), "192.0.2.1").with(new Ipv4Address(2), "192.0.2.3");
         var second = first.next(moved, HERE);
         assertThat(second.foreign().keys()).containsExactly(new Ipv4Address(2), new Ipv4Address(3));
         assertThat(changes(first.foreign(), second.foreign())).containsExactly(new Ipv4Address(1), new Ipv4Address(2));
 
-        // The node has another address.
+        // This node's address changes.
         assertThat(second.next(moved, Optional.of("192.0.2.3")).foreign().keys())
                 .containsExactly(new Ipv4Address(1), new Ipv4Address(3), new Ipv4Address(4));
     }
@@ -49,7 +49,7 @@ class RemoteAddressesTest {
         assertThat(unknown.besides(List.of(new Ipv4Address(2))).keys())
                 .containsExactly(new Ipv4Address(1), new Ipv4Address(3), new Ipv4Address(4));
 
-        // Another node's may have the address of a task that has ended.
+        // A task on another node may reuse the address of a task that has ended.
         var known = unknown.next(endpoints(4), HERE);
         assertThat(known.besides(List.of(new Ipv4Address(1))).keys())
                 .containsExactly(new Ipv4Address(1), new Ipv4Address(3));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("e2e")
 class TunnelsTest {
-    /** What that program prints. */
+    /** Runs the program in its own network namespace and returns its output. */
     private static List<String> inOwnNetwork(Class<?> program, String... arguments) {
         var command = new ArrayList<>(List.of(
                 "./own-network",
@@ -29,12 +29,12 @@ class TunnelsTest {
         var said = String.join("\n", inOwnNetwork(NodeWithTrouble.class));
 
         assertThat(said)
-                .as("an address that was kept is not taken before a manager confirms it")
+                .as("a saved address is not used until a manager confirms it")
                 .contains("kept: no interface has 172.31.0.1, this node's last known address")
                 .containsPattern("told: (WireGuard is not available on this node|another daemon on this host)");
         assertThat(said).contains("10.50.0.2 dev vx-").contains("inet 198.19.0.1/16");
         assertThat(said)
-                .as("no interface is missed that went with another")
+                .as("an interface that was removed together with another causes no warning")
                 .contains("left: []")
                 .doesNotContain("cannot remove the interface");
     }

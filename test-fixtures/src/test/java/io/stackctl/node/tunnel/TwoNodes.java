@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What managers tell the first of two nodes, each of which has one container on each of their networks. */
+/** The desired state that managers send to the first of two nodes. Each node has one container on each network. */
 record TwoNodes(int own, int other) {
     static Ipv4Address transit(int node) {
         return Ipv4Address.parse("198.19.0." + node).orElseThrow();
@@ -43,7 +43,7 @@ record TwoNodes(int own, int other) {
                 id, spec, Subnet.parse("10.50.0.0/24").orElseThrow(), container(own), Optional.of(tunnel));
     }
 
-    /** {@code keys}: of nodes, by their addresses on the transit. */
+    /** {@code keys} maps the nodes' transit addresses to their public keys. */
     NodePicture picture(Map<Ipv4Address, String> keys, List<NetworkAssignment> shared) {
         var ways = Map.of(transit(own), underlay(own), transit(other), underlay(other));
         var nodes = new TransitNodes(Immutable.sorted(ways), Collections.emptySortedSet(), Immutable.sorted(keys));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What needs no WireGuard in the kernel; {@link EncryptedTunnelTest} has the rest. */
+/** The tests that need no WireGuard support in the kernel. {@link EncryptedTunnelTest} has the rest. */
 @Tag("e2e")
 class WireguardDeviceTest {
     @TempDir

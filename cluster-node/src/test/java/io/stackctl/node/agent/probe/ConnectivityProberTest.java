@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes at one address of this machine, where everything passes that may. */
+/** Two nodes on one local address, with no firewall between them. */
 class ConnectivityProberTest {
     private static final int HERE = 127 << 24 | 1;
     private static final int STRANGER = 127 << 24 | 9;
@@ -89,7 +89,7 @@ class ConnectivityProberTest {
                 .isEmpty();
     }
 
-    /** Else a way with several faults would take as long as all of them together, and its node would count as silent. */
+    /** Otherwise the timeouts of several faults on one path would add up, and the node would count as unresponsive. */
     @Test
     void theAnswerToEncryptedPacketsIsAwaitedBesideTheOtherTries() throws Exception {
         var door = listening(HERE);

@@ -15,7 +15,7 @@ class NetworkPathProbeTest {
     private static final int HEADERS = 28;
     private static final int CARD = 9000;
 
-    /** Each packet that is lost is waited for: a search in small steps would take longer than a manager waits. */
+    /** Each lost packet costs a timeout, so a search in small steps would take longer than a manager waits. */
     private static final int PACKETS_MOST = 250;
 
     @ParameterizedTest

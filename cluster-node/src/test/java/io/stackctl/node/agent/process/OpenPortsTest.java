@@ -9,7 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What the kernel says of this very process. */
+/** Reads the open ports of the test's own process from the kernel. */
 class OpenPortsTest {
     private static final Path SELF = Path.of("/proc/self");
 

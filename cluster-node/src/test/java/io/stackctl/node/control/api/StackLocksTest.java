@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Who goes first, and what a leader knows of the locks of the one before. */
+/** Checks the order in which locks are granted, and what happens to them on a leader change. */
 final class StackLocksTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 

@@ -72,7 +72,7 @@ class VoterPlanTest {
         assertThat(next(A)).contains(new VoterPlan.Add(new Peer(B.node(), 2)));
     }
 
-    /** It was demoted and promoted at once. */
+    /** The leader was demoted and immediately promoted again. */
     @Test
     void aLeaderThatIsToBeAnotherVoterHandsOverFirst() {
         node(new Peer(A.node(), 2), Node.Role.MANAGER);
@@ -89,7 +89,7 @@ class VoterPlanTest {
         node(C, Node.Role.MANAGER);
         assertThat(next(A, B)).contains(new VoterPlan.Add(C));
         assertThat(next(A, B, C)).contains(new VoterPlan.HandOver());
-        assertThat(next(A)).as("nobody could take it").contains(new VoterPlan.Add(B));
+        assertThat(next(A)).as("no other voter could become the leader").contains(new VoterPlan.Add(B));
     }
 
     @Test

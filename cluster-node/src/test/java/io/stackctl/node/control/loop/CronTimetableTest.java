@@ -14,7 +14,10 @@ class CronTimetableTest {
         return new Schedule(cron, zone, Overlap.SKIP, 3);
     }
 
-    /** The last two: three o'clock is there also in the night in which summer time begins, and once when it ends. */
+    /**
+     * In the last two rows, 03:00 also exists on the night when daylight saving time begins, and occurs once when it
+     * ends.
+     */
     @ParameterizedTest
     @CsvSource({
         "0 3 * * *, UTC, 2026-01-05T03:00:00Z, 2026-01-06T03:00:00Z",

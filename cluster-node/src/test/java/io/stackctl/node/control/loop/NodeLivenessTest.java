@@ -46,7 +46,7 @@ class NodeLivenessTest {
         return START.plusMillis((long) (seconds * 1000));
     }
 
-    /** When the node is called down, in seconds from the start; the moment before it is not. */
+    /** Asserts that the node is marked down at this many seconds from the start, and not earlier. */
     private void assertDownAt(ClusterState known, double seconds) {
         assertThat(liveness.wakeAt(known)).contains(at(seconds));
         assertThat(liveness.changes(known, at(seconds - 0.001))).isEmpty();

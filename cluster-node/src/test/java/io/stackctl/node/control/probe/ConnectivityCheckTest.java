@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** The managers' side with the nodes' own code behind it, all on one machine. */
+/** Runs the managers' side against real node probers, all on one host. */
 class ConnectivityCheckTest {
     private static final Ipv4Address HERE = Ipv4Address.parse("127.0.0.1").orElseThrow();
 

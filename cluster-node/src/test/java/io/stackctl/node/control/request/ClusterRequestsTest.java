@@ -20,7 +20,7 @@ class ClusterRequestsTest {
         return ClusterState.EMPTY.with(new Change.PutSettings(settings));
     }
 
-    /** 0: stays as it is. The ports that come of it, or why there are none. */
+    /** Returns the resulting ports, or the reason for the rejection. An argument of 0 leaves that port unchanged. */
     private static String ports(ClusterSettings before, int dataPath, int wireguard) {
         var request = new ClusterRequests.Update(
                 new RequestId("r"),

@@ -39,7 +39,7 @@ class InitializeClusterTest {
         return request.plan(state, new Request.Context(NOW, () -> "id"));
     }
 
-    /** A daemon that comes back knows of its cluster only after it has read its log, and may be asked before. */
+    /** A restarted daemon knows its cluster only after it has read its log, and a request may arrive before that. */
     @Test
     void aLogWithAClusterInItRefusesAnotherAsItsNodeDoes() {
         var founded = ClusterState.EMPTY;

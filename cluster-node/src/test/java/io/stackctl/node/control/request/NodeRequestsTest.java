@@ -71,7 +71,10 @@ class NodeRequestsTest {
         return planned instanceof Request.Planned.Refused<?>(var why) ? why.sentence() : "";
     }
 
-    /** One letter for each manager: u is up, d is down, s is silent and not yet taken for down. The first is demoted. */
+    /**
+     * One letter per manager: u is up, d is down, s is unresponsive but not yet marked down. The first manager is
+     * demoted.
+     */
     @ParameterizedTest
     @CsvSource({
         "uu,    true",
@@ -106,7 +109,7 @@ class NodeRequestsTest {
                 .isEqualTo(others);
     }
 
-    /** Its old log is gone, or goes at any moment: the old voter must never be counted on again. */
+    /** The node's old Raft log is deleted or about to be, so the old voter must never count again. */
     @Test
     void eachPromotionMakesAnotherVoter() {
         node("m0", Node.Role.MANAGER, Node.State.READY);
@@ -145,7 +148,7 @@ class NodeRequestsTest {
                 .contains("It must be demoted to worker before removal");
     }
 
-    /** It has what it certifies itself with on its disk. */
+    /** A manager has the CA key on its disk, so it can issue itself certificates. */
     @Test
     void aRemovedManagerIsRememberedForGoodAndTheListStaysShort() {
         node("m0", Node.Role.MANAGER, Node.State.READY);
@@ -184,7 +187,7 @@ class NodeRequestsTest {
         });
     }
 
-    /** A machine that lost its disk and joined anew has its dead entry beside the live one. */
+    /** A host that lost its disk and rejoined has a stale node entry next to the live one. */
     @Test
     void nobodyGuessesWhichOfTwoNodesWithOneNameIsMeant() {
         node("abc1", "w1", Node.Role.WORKER, Node.State.READY);

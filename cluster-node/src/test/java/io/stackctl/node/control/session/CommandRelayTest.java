@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a manager passes on between a client and the node that runs its command. */
+/** Checks what a manager relays between a client and the node that runs its command. */
 class CommandRelayTest {
     private static final ExecInput TYPED =
             ExecInput.newBuilder().setInput(ByteString.copyFromUtf8("x")).build();
@@ -73,7 +73,7 @@ class CommandRelayTest {
         assertThat(silent.join(new Side<>())).isFalse();
     }
 
-    /** One side's stream; as gRPC does, it throws at whoever speaks after the end. */
+    /** One side's stream. Like gRPC, it throws if it is used after it has ended. */
     private static final class Side<M> extends ServerCallStreamObserver<M> {
         private final List<M> heard = new ArrayList<>();
         private boolean ready = true;

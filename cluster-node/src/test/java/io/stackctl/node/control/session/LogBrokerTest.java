@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LogBrokerTest {
-    /** gRPC throws at whoever completes a call twice. */
+    /** gRPC throws if a call is completed twice. */
     private static final class Calls implements StreamObserver<PublishLogsReply> {
         private final List<String> made = new ArrayList<>();
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a client and the engine see of each other through the socket, and what is answered without the engine. */
+/** Checks what the socket relays between a client and the engine, and what the daemon serves without the engine. */
 @Timeout(60)
 final class ApiServerTest {
     private static final EventLoops LOOPS = EventLoops.start(2);
@@ -47,7 +47,7 @@ final class ApiServerTest {
         return ApiServer.start(socket(), LOOPS, engine.address(), endpoints);
     }
 
-    /** All of {@code /ours} gets that answer. */
+    /** Serves every path under {@code /ours} with the given endpoint. */
     private static Endpoints ours(Endpoints.Endpoint endpoint) {
         return (_, path) -> path.segments().getFirst().equals("ours") ? Optional.of(endpoint) : Optional.empty();
     }
@@ -164,7 +164,7 @@ final class ApiServerTest {
             slow.say("GET /slow HTTP/1.1\nHost: docker\n\n");
             slow.hear("\n\n");
             var before = new AtomicLong(-1);
-            Await.until("the engine stands still", java.time.Duration.ofMillis(300), () -> {
+            Await.until("the engine stops sending", java.time.Duration.ofMillis(300), () -> {
                 long now = sent.get();
                 return now > 0 && before.getAndSet(now) == now;
             });

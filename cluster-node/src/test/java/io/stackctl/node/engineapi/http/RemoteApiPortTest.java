@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients on other machines: each shows a certificate, and is looked at again with each request. */
+/** Remote clients present a certificate, and are authorized again on each request. */
 @Timeout(60)
 final class RemoteApiPortTest {
     private static final ClusterId CLUSTER = new ClusterId("c1");
@@ -129,7 +129,7 @@ final class RemoteApiPortTest {
         return NodeCredentials.of(request.certified(chain), root);
     }
 
-    /** As a manager, by its certificate; it looks for the name that it dials, as Docker's tools do. */
+    /** Connects with a manager's certificate and verifies the server's hostname, as Docker clients do. */
     private SSLSocket dial() throws Exception {
         new CertificateFiles(folder.resolve("client")).write(credentials());
         return dial(keys(Files.readString(folder.resolve("client").resolve("swarm-node.pem"))));
@@ -182,7 +182,7 @@ final class RemoteApiPortTest {
         while (!heard.toString().endsWith(end)) {
             int next = client.getInputStream().read();
             if (next < 0) {
-                throw new IOException("the end came after " + heard);
+                throw new IOException("the stream ended after " + heard);
             }
             heard.append((char) next);
         }

@@ -8,7 +8,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
-/** Stands in for an engine: does with each connection what the test says. */
+/** A fake engine that runs a test's script on each connection. */
 final class ScriptedEngine implements AutoCloseable {
     private final ServerSocketChannel socket;
     private final Path path;
@@ -43,7 +43,7 @@ final class ScriptedEngine implements AutoCloseable {
         try (var wire = new Wire(client)) {
             conversation.with(wire);
         } catch (IOException _) {
-            // The client went away; tests look at what the client saw.
+            // The client disconnected; tests assert on what the client saw.
         }
     }
 

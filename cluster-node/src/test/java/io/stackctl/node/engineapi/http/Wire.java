@@ -26,7 +26,7 @@ final class Wire implements AutoCloseable {
         return new Wire(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
     }
 
-    /** Line feeds stand for ends of lines of the protocol. */
+    /** Sends the text with each line feed converted to CRLF. */
     void say(String text) throws IOException {
         send(text.replace("\n", "\r\n").getBytes(StandardCharsets.ISO_8859_1));
     }
@@ -35,14 +35,14 @@ final class Wire implements AutoCloseable {
         out.write(bytes);
     }
 
-    /** Reads until that text has come; gives everything up to its end. */
+    /** Reads until the given text arrives, and returns everything up to and including it. */
     String hear(String end) throws IOException {
         var wanted = end.replace("\n", "\r\n");
         var heard = new ByteArrayOutputStream();
         while (!heard.toString(StandardCharsets.ISO_8859_1).endsWith(wanted)) {
             int next = in.read();
             if (next < 0) {
-                throw new IOException("the end came after " + heard.toString(StandardCharsets.ISO_8859_1));
+                throw new IOException("the stream ended after " + heard.toString(StandardCharsets.ISO_8859_1));
             }
             heard.write(next);
         }
@@ -53,7 +53,7 @@ final class Wire implements AutoCloseable {
         return in.readNBytes(bytes);
     }
 
-    /** All that comes until the other side ends. */
+    /** Reads until the other side closes its output. */
     String rest() throws IOException {
         return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
     }

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A message that cannot be sent: raft hears that once, since it uses the buffers behind it again each time. */
+/**
+ * Raft must be notified of a failed send exactly once, because it recycles the message's buffers on each notification.
+ */
 class AppendStreamTest {
     private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor();
     private final List<Throwable> heard = new ArrayList<>();
@@ -48,7 +50,7 @@ class AppendStreamTest {
         return stream.send(RaftRequest.newBuilder(), (_, failure) -> heard.add(failure), Duration.ofMinutes(1));
     }
 
-    /** {@code ends}: whether a call is over when one of its messages fails. */
+    /** {@code ends} is whether a call closes when one of its messages fails. */
     private static final class WithoutMemory extends Channel {
         private final boolean ends;
 

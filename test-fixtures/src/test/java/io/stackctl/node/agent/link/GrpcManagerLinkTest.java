@@ -110,7 +110,7 @@ class GrpcManagerLinkTest {
                 .build();
     }
 
-    /** Answers a greeting with the length of the name. */
+    /** Responds to a Hello message with the length of the node ID. */
     private final class Echo extends AgentsGrpc.AgentsImplBase {
         @Override
         public StreamObserver<AgentMessage> session(StreamObserver<ManagerMessage> answers) {

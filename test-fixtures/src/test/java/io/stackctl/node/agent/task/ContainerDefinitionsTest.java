@@ -37,7 +37,10 @@ class ContainerDefinitionsTest {
                 .orElseThrow();
     }
 
-    /** While the daemon restarts nobody answers: who gives up after two tries has lost a request. */
+    /**
+     * DNS is unavailable while the daemon restarts, so a resolver that gives up after two attempts would fail a
+     * request.
+     */
     @Test
     void aResolverAsksOftenUnlessTheServiceSaysHowOften() {
         assertThat(options(List.of())).isEqualTo("options ndots:0 attempts:5");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of tasks whose engine does not answer. */
+/** Checks what happens to tasks when their engine stops responding. */
 class EngineOutageTest {
     @TempDir
     Path folder;
@@ -42,8 +42,8 @@ class EngineOutageTest {
         bench.clock.pass(AgentLimits.ENGINE_GRACE.multipliedBy(10));
         bench.worker.follow(picture(2).with(task("t1")).with(task("t2")).build(), Map.of(), false);
         bench.awaitMessage("t2", "cannot reach the Docker Engine");
-        // The task says it a moment before the grace begins.
-        Await.until("the grace is over", Bench.LIMIT, () -> {
+        // The task reports the outage shortly before the grace period begins.
+        Await.until("the grace period has ended", Bench.LIMIT, () -> {
             bench.clock.pass(AgentLimits.ENGINE_GRACE);
             return bench.status("t2")
                     .filter(status -> status.phase() == Phase.ORPHANED)
@@ -65,7 +65,7 @@ class EngineOutageTest {
         bench.engine.goDown("stopped");
         bench.engine.exitUnheard("t1", 0);
         Await.until(
-                "it is halted",
+                "the task is halted",
                 Bench.LIMIT,
                 () -> bench.await("t1", Phase.RUNNING).halted());
 

@@ -34,7 +34,7 @@ class ListeningPortCheckTest {
     private static final Optional<OpenPorts> NOTHING = Optional.of(new OpenPorts(Set.of(), Set.of()));
     private static final Optional<OpenPorts> WEB = Optional.of(new OpenPorts(Set.of(80), Set.of()));
 
-    /** With a kernel of its own. */
+    /** A runtime with its own kernel. */
     private static final NodeAccess SANDBOX =
             new NodeAccess(List.of(), List.of(), 0, NodeAccess.Namespaces.OWN, Optional.empty(), Optional.of("runsc"));
 
@@ -173,7 +173,7 @@ class ListeningPortCheckTest {
                 .port(new PortSpec(target, Optional.of(8080), protocol, PublishMode.INGRESS, Optional.empty()));
     }
 
-    /** A task's patience begins with the first look. */
+    /** A task's listen timeout starts with the first check. */
     private void passOnceAsked(Duration time) {
         awaitLooks(2);
         bench.clock.pass(time);
@@ -181,22 +181,22 @@ class ListeningPortCheckTest {
 
     private void awaitLooks(int more) {
         int enough = bench.openPortsAsked.get() + more;
-        Await.until("it was looked at", Bench.LIMIT, () -> bench.openPortsAsked.get() >= enough);
+        Await.until("the ports were checked", Bench.LIMIT, () -> bench.openPortsAsked.get() >= enough);
     }
 
     private Status awaitError(String part) {
         return Await.value(
-                "t1 says " + part,
+                "t1 reports " + part,
                 Bench.LIMIT,
                 () -> bench.status("t1")
                         .filter(status -> status.error().orElse("").contains(part)));
     }
 
     private void awaitNoError() {
-        // An event of the container, so that nobody waits for the next look.
+        // Trigger a container event to avoid waiting for the next check.
         bench.engine.health("t1", Health.NONE, "");
         Await.until(
-                "nothing is wrong with t1",
+                "t1 has no error",
                 Bench.LIMIT,
                 () -> bench.status("t1")
                         .filter(status -> status.error().isEmpty())

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node was away while managers put the task {@code new} in the place of {@code old}, perhaps on the same volume. */
+/**
+ * While a node was unreachable, the managers replaced task {@code old} with task {@code new}, possibly on the same
+ * volume.
+ */
 class StaleTaskBarrierTest {
     private static final String WAITS = "waiting for stale tasks on this node to stop: task old";
 
@@ -38,7 +41,7 @@ class StaleTaskBarrierTest {
         bench.close();
     }
 
-    /** The old one runs, and does not stop before the test lets it. */
+    /** Waits until the old task is being stopped. The stop blocks until the test releases it. */
     private void oldIsBeingStopped() {
         Await.until("old is being stopped", Bench.LIMIT, () -> bench.engine.held(Verb.STOP) == 1);
     }
@@ -141,7 +144,7 @@ class StaleTaskBarrierTest {
         bench.follow(picture(5).with(task("new")));
         bench.awaitMessage("new", WAITS);
         int asked = bench.engineAsked.get();
-        Await.until("the time was over more than once", Bench.LIMIT, () -> bench.engineAsked.get() > asked + 10);
+        Await.until("the timeout expired more than once", Bench.LIMIT, () -> bench.engineAsked.get() > asked + 10);
         assertThat(bench.engine.starts("new")).isZero();
 
         bench.engineAnswers = true;

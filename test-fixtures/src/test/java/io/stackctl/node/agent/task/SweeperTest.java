@@ -26,7 +26,7 @@ class SweeperTest {
             bench.follow(picture(1).with(task("t1")));
             bench.await("t1", Phase.RUNNING);
             var asked = new CountDownLatch(1);
-            // It is closed after it has listed the containers and before it ends the strangers among them.
+            // The sweeper is closed after it has listed the containers, but before it removes the unknown ones.
             var sweeper = new Sweeper(bench.tools(), () -> {
                 Thread.currentThread().interrupt();
                 asked.countDown();
@@ -77,7 +77,8 @@ class SweeperTest {
             });
             try {
                 Thread.startVirtualThread(sweep);
-                Await.until("the engine is asked", Bench.LIMIT, () -> bench.engine.held(Verb.LIST) == 1);
+                Await.until(
+                        "the list request reaches the engine", Bench.LIMIT, () -> bench.engine.held(Verb.LIST) == 1);
                 Thread.startVirtualThread(making);
                 making.get(Bench.LIMIT.toSeconds(), TimeUnit.SECONDS);
             } finally {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Configs and secrets that are templates, as a container finds them. */
+/** Checks how config and secret templates are rendered for a container. */
 class TaskFilesTest {
     private static final ContentKey APP = new ContentKey(Kind.CONFIG, "c1");
     private static final ContentKey PASSWORD = new ContentKey(Kind.SECRET, "s1");

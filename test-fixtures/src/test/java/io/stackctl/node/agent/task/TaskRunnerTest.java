@@ -104,7 +104,7 @@ class TaskRunnerTest {
     void aTaskWithAHealthCheckRunsWhenItIsFirstHealthy() {
         bench.follow(picture(1).with(task("t1").checked()));
         bench.await("t1", Phase.STARTING);
-        Await.until("it was started", Bench.LIMIT, () -> bench.engine.starts("t1") == 1);
+        Await.until("the container was started", Bench.LIMIT, () -> bench.engine.starts("t1") == 1);
 
         bench.engine.health("t1", Health.HEALTHY, "ok");
 
@@ -114,7 +114,7 @@ class TaskRunnerTest {
     @Test
     void anUnhealthyContainerIsStoppedAndTheTaskFailsWithTheOutputOfTheCheck() {
         bench.follow(picture(1).with(task("t1").checked()));
-        Await.until("it was started", Bench.LIMIT, () -> bench.engine.starts("t1") == 1);
+        Await.until("the container was started", Bench.LIMIT, () -> bench.engine.starts("t1") == 1);
         bench.engine.health("t1", Health.HEALTHY, "ok");
         bench.await("t1", Phase.RUNNING);
 

@@ -69,7 +69,7 @@ final class DataPathWarningTest {
         return SpecBuilder.service("demo_" + name).replicas(1).on("demo_default");
     }
 
-    /** What the reply warns of. */
+    /** Deploys the services and returns the warnings. */
     private List<String> deploy(SpecBuilder... services) {
         var network = new NetworkSpec(
                 "demo_default", "overlay", Immutable.emptyMap(), false, false, Immutable.emptyMap(), List.of());

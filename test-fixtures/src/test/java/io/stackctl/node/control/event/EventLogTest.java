@@ -16,7 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The past that a manager remembers. */
+/** Tests a manager's event history. */
 class EventLogTest {
     private static final Instant BEGIN = Instant.parse("2030-01-01T00:00:00Z");
 

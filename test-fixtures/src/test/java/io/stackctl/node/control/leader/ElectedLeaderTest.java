@@ -17,7 +17,7 @@ class ElectedLeaderTest {
 
     private final AtomicInteger looks = new AtomicInteger();
 
-    /** Nobody leads for so many looks, then that one. */
+    /** Reports no leader for the first few polls, and then the winner. */
     private Supplier<Optional<NodeId>> elected(NodeId winner) {
         return () -> looks.incrementAndGet() > LOOKS ? Optional.of(winner) : Optional.empty();
     }

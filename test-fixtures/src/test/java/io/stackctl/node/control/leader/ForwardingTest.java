@@ -48,7 +48,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Calls that reach a manager which does not lead. */
+/** Calls that reach a manager that is not the leader. */
 class ForwardingTest {
     private static final ForwardedCaller BEHALF = new ForwardedCaller(() -> ClusterState.EMPTY, InstantSource.system());
 
@@ -61,7 +61,7 @@ class ForwardingTest {
         servers.forEach(Server::shutdownNow);
     }
 
-    /** Says who it is and what it was asked. */
+    /** Responds with its own name and the request's sequence number. */
     private static final class Echo extends RaftGrpc.RaftImplBase {
         private final String name;
         private final BlockingQueue<String> ends = new LinkedBlockingQueue<>();
@@ -221,7 +221,7 @@ class ForwardingTest {
         };
     }
 
-    /** The follower lets the client in by an older state. */
+    /** The follower authorizes the client based on an older state. */
     @Test
     void theLeaderLetsInWhomItsOwnStateKnows() throws Exception {
         var client = new Trust.Client(
@@ -267,7 +267,7 @@ class ForwardingTest {
         var reply = RaftGrpc.newBlockingStub(follower)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(claims))
                 .call(request(1));
-        assertThat(reply.getBody().toStringUtf8()).as("who answers").isEqualTo("leader");
+        assertThat(reply.getBody().toStringUtf8()).as("the responding manager").isEqualTo("leader");
     }
 
     @Test
@@ -286,7 +286,9 @@ class ForwardingTest {
         requests.onCompleted();
 
         assertThat(echo.ends.poll(30, TimeUnit.SECONDS)).isEqualTo("completed");
-        assertThat(replies.poll(30, TimeUnit.SECONDS)).as("the end").isEqualTo(-1);
+        assertThat(replies.poll(30, TimeUnit.SECONDS))
+                .as("the end of the stream")
+                .isEqualTo(-1);
     }
 
     @Test

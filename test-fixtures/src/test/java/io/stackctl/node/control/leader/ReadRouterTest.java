@@ -21,12 +21,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Who answers a call, and how old the answer may be. */
+/** Checks which manager serves a call, and how stale the response may be. */
 class ReadRouterTest {
     private static final String READ = ControlGrpc.getListStacksMethod().getFullMethodName();
     private static final String WRITE = ControlGrpc.getDeployMethod().getFullMethodName();
 
-    /** Managers of which a majority answers, or not. */
+    /** A set of managers whose quorum the test controls. */
     private static final class Majority implements Quorum {
         private final AtomicInteger silent = new AtomicInteger();
         private final AtomicInteger asked = new AtomicInteger();
@@ -76,7 +76,7 @@ class ReadRouterTest {
             throw new AssertionError("a read changes nothing");
         }
 
-        /** The first questions are not answered, as during an election. */
+        /** The first requests get no response, as during an election. */
         @Override
         public boolean confirmLead(Duration limit) {
             return true;

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RecoveryTest {
-    /** The only voter; {@code gone}: it went on without them. */
+    /** The only voter. {@code gone} lists the managers that the recovery excluded. */
     private record Alone(List<String> gone) implements Quorum {
         @Override
         public Optional<Peer> leader() {
@@ -45,12 +45,12 @@ class RecoveryTest {
 
         @Override
         public Voted add(Peer voter, Duration limit) {
-            throw new AssertionError("nobody is added");
+            throw new AssertionError("no voter should be added");
         }
 
         @Override
         public Voted remove(Peer voter, Duration limit) {
-            throw new AssertionError("nobody is removed");
+            throw new AssertionError("no voter should be removed");
         }
 
         @Override
@@ -60,7 +60,7 @@ class RecoveryTest {
 
         @Override
         public Voted standAlone() {
-            throw new AssertionError("it is alone");
+            throw new AssertionError("the manager is already the only voter");
         }
 
         @Override

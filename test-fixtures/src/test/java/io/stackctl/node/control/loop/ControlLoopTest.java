@@ -44,7 +44,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The one writer over a log in memory: what clients hear of their requests, whatever happens to a proposal. */
+/** Runs the control loop on an in-memory log, and checks the response to a request for each outcome of its proposal. */
 final class ControlLoopTest {
     private static final long LIMIT_SECONDS = 20;
 
@@ -119,7 +119,8 @@ final class ControlLoopTest {
         try (var gate = new Gate(loop)) {
             var first = loop.ask(new Put("r1", "a"));
             var second = loop.ask(new Put("r2", "b"));
-            // The gate's own transaction passes; then the two together and the first alone are refused.
+            // The gate's own transaction succeeds. Then the combined transaction is rejected, and so is the first
+            // request's retry.
             gate.openAfter(() -> store.failNext(MemoryStore.Fault.REFUSED, MemoryStore.Fault.REFUSED));
             assertThat(of(first)).isInstanceOf(Outcome.Refused.class);
             assertThat(of(second)).isInstanceOf(Outcome.Done.class);
@@ -208,7 +209,7 @@ final class ControlLoopTest {
         assertThat(ask(new Put("r1", "a"))).isEqualTo(new Outcome.Done<>("again 1"));
     }
 
-    /** As when a manager goes on alone: the lead that it had among the others ends, and its own begins. */
+    /** This happens in a recovery: the manager's term in the old group ends, and its term as the only voter begins. */
     @Test
     void whatIsAskedWhileOneLeadEndsIsDoneInTheNext() throws Exception {
         try (var gate = new Gate(loop)) {
@@ -221,7 +222,7 @@ final class ControlLoopTest {
                 }
             });
             gate.open();
-            Await.until("the old lead is over", java.time.Duration.ofSeconds(LIMIT_SECONDS), () -> !loop.leading());
+            Await.until("the old term has ended", java.time.Duration.ofSeconds(LIMIT_SECONDS), () -> !loop.leading());
             store.lead();
             assertThat(asked.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isInstanceOf(Outcome.Done.class);
         }
@@ -263,7 +264,7 @@ final class ControlLoopTest {
 
             @Override
             public String reason() {
-                return "a fault of ours";
+                return "a planner bug";
             }
 
             @Override
@@ -323,7 +324,7 @@ final class ControlLoopTest {
                 Optional.empty());
     }
 
-    /** Makes those changes. */
+    /** A request that applies the given changes. */
     private record Having(String request, List<Change> changes) implements Request<String> {
         @Override
         public RequestId id() {
@@ -346,7 +347,7 @@ final class ControlLoopTest {
         }
     }
 
-    /** Puts a config of that name; an empty name is refused. */
+    /** Stores a config with the given name. An empty name is rejected. */
     private record Put(String request, String name) implements Request<String> {
         @Override
         public RequestId id() {

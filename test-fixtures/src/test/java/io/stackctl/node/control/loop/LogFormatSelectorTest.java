@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Managers of several versions side by side: the log keeps to what the oldest of them reads. */
+/** With managers of mixed versions, the Raft log uses a format that the oldest manager supports. */
 class LogFormatSelectorTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_800_000_000);
 

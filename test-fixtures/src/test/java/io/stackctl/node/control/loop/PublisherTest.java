@@ -56,7 +56,7 @@ class PublisherTest {
                 task.serving(new Serving.Pending(state.revision().next()))));
         assertThat(givingWay()).hasSize(2).doesNotContain(own);
 
-        // It serves: now the others have something to do, and at once.
+        // The task is now serving, so the other nodes must be updated immediately.
         applied(new Change.PutTask(task.serving(new Serving.In(state.revision().next()))));
         assertThat(givingWay()).isEmpty();
     }
@@ -70,7 +70,7 @@ class PublisherTest {
                 first.serving(new Serving.Pending(state.revision().next()))));
         applied(new Change.PutTask(
                 second.serving(new Serving.Pending(state.revision().next()))));
-        // Neither of the two whose tasks begin.
+        // Neither of the two nodes with starting tasks is delayed.
         assertThat(givingWay())
                 .hasSize(1)
                 .doesNotContain(first.node().orElseThrow(), second.node().orElseThrow());

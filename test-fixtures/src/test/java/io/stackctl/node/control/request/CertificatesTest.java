@@ -51,7 +51,7 @@ class CertificatesTest {
         return request.certified(chain).subject();
     }
 
-    /** By the certificate of the next one the node would wipe a log that still counts. */
+    /** With a certificate for the next incarnation, the node would delete a Raft log that is still needed. */
     @Test
     void aManagerIsCertifiedAsTheVoterThatItStillIs() throws Exception {
         var next = state.nodes().get(M2).orElseThrow().incarnation();

@@ -57,7 +57,7 @@ class RestoredStateTest {
         assertThat(restored.state().nodes().values().map(Node::id)).containsExactlyInAnyOrder(ASKED, new NodeId("w1"));
     }
 
-    /** They have the authority's key: what they show when they come back with their old data never ends. */
+    /** They have the CA key, so they can present a valid certificate at any time if they return with their old data. */
     @Test
     void droppedManagersAreShutOutForGood() throws Exception {
         var state = restored(Optional.empty()).state();

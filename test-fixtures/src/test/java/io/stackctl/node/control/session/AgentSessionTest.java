@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a manager sends to a node, read by the test. */
+/** Checks what a manager sends to a node. */
 final class AgentSessionTest {
     private ControlWorld world;
 
@@ -41,7 +41,7 @@ final class AgentSessionTest {
         world.close();
     }
 
-    /** A stream whose peer takes so many messages, and nothing more: the machine has lost its power. */
+    /** A stream whose receiver accepts only a fixed number of messages, like a host that lost power. */
     private static final class Peer extends ServerCallStreamObserver<ManagerMessage> {
         private final List<ManagerMessage> taken = new CopyOnWriteArrayList<>();
         private final int most;
@@ -92,7 +92,7 @@ final class AgentSessionTest {
 
     @Test
     void aNodeThatDiesWhileSomethingLargeIsOnItsWayIsLostAsSoonAsAnyOther() throws Exception {
-        // The limit of a send alone would end it as well, later.
+        // The send timeout would also end the session, but later.
         assertThat(ControlWorld.LIMIT).isLessThan(Limits.SEND_WAIT);
         var session = world.session(new Outbox<>(new Peer(2)), true);
         var thread = Thread.ofVirtual().start(session::run);
@@ -120,7 +120,7 @@ final class AgentSessionTest {
         assertThat(pieces(false, content.size())).isEmpty();
     }
 
-    /** Runs a session until so many bytes of contents have come. */
+    /** Runs a session until the given number of content bytes has arrived. */
     private List<ContentPiece> pieces(boolean taken, int bytes) {
         var peer = new Peer(Integer.MAX_VALUE);
         var session = world.session(new Outbox<>(peer), taken);
