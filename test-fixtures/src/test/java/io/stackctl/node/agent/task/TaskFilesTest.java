@@ -85,7 +85,7 @@ class TaskFilesTest {
     @CsvSource(
             delimiter = '~',
             value = {
-                "{{ .Task.Colour }} ~ golang ~ line 2: can't evaluate field Colour; there are .ID, .Name, .Slot",
+                "{{ .Task.Colour }} ~ golang ~ line 2: can't evaluate field Colour; available fields: .ID, .Name, .Slot",
                 "{{ .Service.Labels.none }} ~ golang ~ line 2: map has no entry for key \"none\"",
                 "{{ secret \"other\" }} ~ golang ~ line 2: the service has no secret with the target \"other\"",
                 "{{ if }} ~ golang ~ line 2: missing value for command",
