@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** The simulated control loop: it turns reports and requests into transactions by running the reconciler. */
 final class Leader {
@@ -34,6 +35,9 @@ final class Leader {
 
     /** Whether invariants see each change of a task. */
     boolean traced = true;
+
+    /** What the reconciler is shown of the state. A test plants a bug by hiding something. */
+    UnaryOperator<ClusterState> sees = UnaryOperator.identity();
 
     private final World world;
     private final Optional<PlantedBug> bug;
@@ -156,7 +160,7 @@ final class Leader {
             draft = draft.with(marks);
         }
         for (int i = 0; i < TICKS; i++) {
-            var tick = tick(draft);
+            var tick = tick(sees.apply(draft));
             waiting.addAll(tick.changes());
             if (!waiting.isEmpty()) {
                 world.commit(waiting);

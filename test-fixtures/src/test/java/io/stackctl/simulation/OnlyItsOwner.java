@@ -12,11 +12,12 @@ import java.util.Set;
  * components.
  */
 final class OnlyItsOwner implements Invariant {
-    private static final Set<String> CREATE = Set.of("Evacuator", "Restarter", "Replicator", "Updater");
+    private static final Set<String> CREATE =
+            Set.of("VolumeTransfers", "Evacuator", "Restarter", "Replicator", "Updater");
     private static final Set<String> END =
-            Set.of("Evacuator", "Restarter", "Replicator", "Updater", "Starter", "Router");
+            Set.of("VolumeTransfers", "Evacuator", "Restarter", "Replicator", "Updater", "Starter", "Router");
     private static final Set<String> ROUTE =
-            Set.of("Evacuator", "Restarter", "Replicator", "Updater", "Starter", "Router");
+            Set.of("VolumeTransfers", "Evacuator", "Restarter", "Replicator", "Updater", "Starter", "Router");
 
     @Override
     public void changed(World world, String who, ClusterState state, Optional<Task> before, Task is) {

@@ -36,6 +36,7 @@ final class Operator {
     private final World world;
     private final Handlers handlers;
     private final DockerCalls docker;
+    private final VolumeCommands volumes;
     private final Map<String, StackModel> models = new TreeMap<>();
     private int runs;
 
@@ -43,6 +44,7 @@ final class Operator {
         this.world = world;
         handlers = new Handlers(world);
         docker = new DockerCalls(world, handlers);
+        volumes = new VolumeCommands(world);
         for (var stack : OperatorScript.STACKS) {
             var model = new StackModel(world, stack);
             models.put(stack, model);
@@ -93,6 +95,9 @@ final class Operator {
             case OperatorCommand.Rebalance _ ->
                 handlers.ask(new RebalanceServices(handlers.id(), List.of(), false))
                         .isPresent();
+            case OperatorCommand.MoveVolume move -> volumes.move(move);
+            case OperatorCommand.ForgetVolume(var volume) -> volumes.forget(volume);
+            case OperatorCommand.VolumeFailover(var enabled) -> volumes.failover(enabled);
             case OperatorCommand.ChangeLeader _ -> done(world.leader::change);
             case OperatorCommand.Faults(int seconds) ->
                 done(() -> Storm.ofFaults(world, world.now.plusSeconds(seconds)).begin());

@@ -53,6 +53,13 @@ sealed interface OperatorCommand {
 
     record Rebalance() implements OperatorCommand {}
 
+    /** {@code interrupted}: whatever drives the move dies after it has begun. */
+    record MoveVolume(String volume, int node, boolean interrupted) implements OperatorCommand {}
+
+    record ForgetVolume(String volume) implements OperatorCommand {}
+
+    record VolumeFailover(boolean enabled) implements OperatorCommand {}
+
     record ChangeLeader() implements OperatorCommand {}
 
     /** Injects faults for the given time. */

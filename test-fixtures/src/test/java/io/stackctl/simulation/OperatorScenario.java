@@ -98,14 +98,15 @@ final class OperatorScenario {
     private void begin(int nodes) {
         var usual = world.state.settings();
         world.leader.request(new Change.PutSettings(new ClusterSettings(
-                Optional.of(new ClusterId("cluster")),
-                usual.format(),
-                2,
-                usual.addressPools(),
-                usual.poolPrefix(),
-                Optional.empty(),
-                usual.nodeDownAfter(),
-                Optional.of(Bytes.of(new byte[32])))));
+                        Optional.of(new ClusterId("cluster")),
+                        usual.format(),
+                        2,
+                        usual.addressPools(),
+                        usual.poolPrefix(),
+                        Optional.empty(),
+                        usual.nodeDownAfter(),
+                        Optional.of(Bytes.of(new byte[32])))
+                .waitingForVolumes(true)));
         for (int i = 0; i < nodes; i++) {
             world.add(NodeBuilder.node("n" + i, NODE_MEMORY, Instant.EPOCH));
         }

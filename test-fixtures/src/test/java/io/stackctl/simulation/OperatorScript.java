@@ -23,7 +23,14 @@ final class OperatorScript {
             List.of("web", "db", "api", "front", "web-pre-deploy", LONG + "1", LONG + "2");
     private static final List<String> BAD = List.of("broken", "broken", "missing", "hanging");
 
+    private static final List<String> VOLUMES = List.of("data", "data", "logs", "cache");
+
     private final SplittableRandom random;
+
+    /** Separate, so that the same seed gives the same releases with and without volumes. */
+    private final SplittableRandom storage;
+
+    private final boolean volumes;
     private final Map<String, StackFile> files = new TreeMap<>();
     private final List<OperatorCommand> script = new ArrayList<>();
     private final boolean twoStacks;
@@ -33,6 +40,8 @@ final class OperatorScript {
 
     private OperatorScript(long seed) {
         random = new SplittableRandom(seed * 47 + 19);
+        storage = new SplittableRandom(seed * 53 + 7);
+        volumes = storage.nextInt(3) == 0;
         twoStacks = oneIn(4);
         migrations = oneIn(2);
     }
@@ -51,6 +60,10 @@ final class OperatorScript {
         for (int i = 0; i < commands; i++) {
             var stack = twoStacks && oneIn(3) ? "b" : "a";
             script.add(i == 0 || !files.containsKey(stack) ? deploy(stack) : command(stack));
+            if (volumes && storage.nextInt(3) == 0) {
+                script.add(new OperatorCommand.Wait(storage.nextInt(7_000)));
+                script.add(volumeCommand(stack));
+            }
             script.add(new OperatorCommand.Wait(
                     oneIn(3) ? 20_000 : oneIn(2) ? random.nextInt(1_500) : random.nextInt(7_000)));
         }
@@ -85,6 +98,20 @@ final class OperatorScript {
                         new OperatorCommand.Drain(random.nextInt(3), !oneIn(4)),
                         new OperatorCommand.Rebalance(),
                         new OperatorCommand.ChangeLeader()));
+        };
+    }
+
+    private OperatorCommand volumeCommand(String stack) {
+        var mounted = Objects.requireNonNull(files.get(stack)).services().values().stream()
+                .flatMap(service -> service.volumes.stream())
+                .toList();
+        var volume = stack + "_" + (mounted.isEmpty() ? "data" : mounted.get(storage.nextInt(mounted.size())));
+        return switch (storage.nextInt(10)) {
+            case 0 -> new OperatorCommand.VolumeFailover(storage.nextBoolean());
+            case 1, 2 -> new OperatorCommand.ForgetVolume(volume);
+            case 3, 4 -> new OperatorCommand.Drain(storage.nextInt(3), storage.nextInt(4) > 0);
+            case 5 -> new OperatorCommand.Faults(15);
+            default -> new OperatorCommand.MoveVolume(volume, storage.nextInt(3), storage.nextInt(3) == 0);
         };
     }
 
@@ -174,6 +201,10 @@ final class OperatorScript {
         service.reserves = oneIn(12);
         service.startFirst = oneIn(4);
         service.rollsBack = oneIn(4);
+        for (int i = volumes ? storage.nextInt(3) : 0; i > 0; i--) {
+            service.volumes.add(VOLUMES.get(storage.nextInt(VOLUMES.size())));
+            service.readOnly = storage.nextInt(6) == 0;
+        }
         return service;
     }
 

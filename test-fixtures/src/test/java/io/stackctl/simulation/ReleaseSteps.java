@@ -44,6 +44,10 @@ final class ReleaseSteps {
             case "depends_on" -> service.dependsOn = option[1];
             case "secret" -> service.ownSecret = true;
             case "externals" -> service.externals = true;
+            case "volume" -> service.volumes.add(option[1]);
+            case "read-only" -> service.readOnly = true;
+            case "node" -> service.node = option[1];
+            case "start-first" -> service.startFirst = true;
             case "reserves" -> service.reserves = true;
             default -> service.kind = ServiceFile.Kind.valueOf(option[0]);
         }

@@ -1,9 +1,12 @@
 package io.stackctl.simulation;
 
 import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.spec.Constraint;
+import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
@@ -15,6 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** One service of a generated compose file. Mutable only while the generator builds a file. */
 final class ServiceFile {
@@ -47,6 +53,14 @@ final class ServiceFile {
     boolean startFirst;
     boolean rollsBack;
 
+    /** The stack's volumes that it mounts. The one named {@code cache} is disposable. */
+    SortedSet<String> volumes = new TreeSet<>();
+
+    boolean readOnly;
+
+    /** The only node that its constraints allow; empty for any. */
+    String node = "";
+
     ServiceFile copy() {
         var copy = new ServiceFile();
         copy.kind = kind;
@@ -60,6 +74,9 @@ final class ServiceFile {
         copy.reserves = reserves;
         copy.startFirst = startFirst;
         copy.rollsBack = rollsBack;
+        copy.volumes = new TreeSet<>(volumes);
+        copy.readOnly = readOnly;
+        copy.node = node;
         return copy;
     }
 
@@ -85,6 +102,9 @@ final class ServiceFile {
         if (!dependsOn.isEmpty()) {
             builder.after(dependsOn, Condition.STARTED);
         }
+        if (!node.isEmpty()) {
+            builder.constraint(new Constraint("node.hostname", Constraint.Operator.EQUAL, node));
+        }
         var spec = builder.build();
         var secrets = new ArrayList<FileReference>();
         if (ownSecret) {
@@ -94,9 +114,40 @@ final class ServiceFile {
             secrets.add(file(EXTERNAL_SECRET));
         }
         return labelled(
-                spec.withContainer(
-                        spec.container().withFiles(secrets, spec.container().configs())),
+                spec.withContainer(mounting(spec.container(), stack)
+                        .withFiles(secrets, spec.container().configs())),
                 stack);
+    }
+
+    private ContainerSpec mounting(ContainerSpec container, String stack) {
+        var mounts = new ArrayList<MountSpec>();
+        for (var name : volumes) {
+            var labels =
+                    name.equals("cache") ? Map.of(MountSpec.Volume.DISPOSABLE_LABEL, "true") : Map.<String, String>of();
+            mounts.add(new MountSpec.Volume(
+                    Optional.of(stack + "_" + name),
+                    "/" + name,
+                    readOnly,
+                    false,
+                    Optional.empty(),
+                    Immutable.sorted(labels),
+                    Optional.empty()));
+        }
+        return new ContainerSpec(
+                container.image(),
+                container.command(),
+                container.naming(),
+                container.labels(),
+                mounts,
+                container.secrets(),
+                container.configs(),
+                container.healthcheck(),
+                container.stopSignal(),
+                container.stopGrace(),
+                container.privileges(),
+                container.access(),
+                container.logDriver(),
+                container.pull());
     }
 
     private ServiceSpec labelled(ServiceSpec spec, String stack) {
@@ -149,6 +200,8 @@ final class ServiceFile {
                 + (ownSecret ? " secret" : "")
                 + (externals ? " externals" : "")
                 + (reserves ? " reserves" : "")
+                + volumes.stream().map(" volume="::concat).collect(Collectors.joining())
+                + (readOnly ? " read-only" : "") + (node.isEmpty() ? "" : " node=" + node)
                 + (startFirst ? " start-first" : "")
                 + (rollsBack ? " failure_action=rollback" : "");
     }

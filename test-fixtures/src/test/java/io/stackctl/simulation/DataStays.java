@@ -1,0 +1,144 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * A slot never starts on a node without its data, except after {@code volume forget}, with failover, or with a
+ * disposable volume. It keeps its own model of the nodes' disks, and does not read the cluster's volume records.
+ */
+final class DataStays implements Invariant {
+    /** For each volume, the number of the data set on each node. */
+    private final Map<String, Map<NodeId, Integer>> disks = new TreeMap<>();
+
+    /** For each volume, the data set that each replica, such as {@code a_db.1}, last used. */
+    private final Map<String, Map<String, Integer>> used = new TreeMap<>();
+
+    private final Set<TaskKey> placed = new TreeSet<>();
+
+    /** Volumes with copies in use that {@link #used} no longer lists. */
+    private final Set<String> partlyKnown = new TreeSet<>();
+
+    private boolean failover;
+    private boolean everFailedOver;
+    private int dataSets;
+
+    void failover(boolean enabled) {
+        failover = enabled;
+        // With failover the model does not know which copy is in use until a task is placed again.
+        used.clear();
+        everFailedOver |= enabled;
+    }
+
+    void forgotten(String volume) {
+        used(volume).clear();
+        partlyKnown.add(volume);
+    }
+
+    /** The data was copied, which is only safe while nothing runs with it. */
+    void moved(World world, String volume, NodeId from, NodeId to) {
+        for (var task : world.tasks()) {
+            boolean runs = task.phase() == Phase.RUNNING && task.node().equals(Optional.of(from));
+            Violation.unless(
+                    !runs
+                            || volumes(world.state.spec(task.spec()))
+                                    .noneMatch(mount -> name(mount).equals(volume)),
+                    "volume %s was copied while %s used it",
+                    volume,
+                    task);
+        }
+        disk(volume).put(to, data(volume, from));
+        disk(volume).put(from, ++dataSets);
+    }
+
+    @Override
+    public void committed(World world, List<Change> changes) {
+        for (var change : changes) {
+            if (change instanceof Change.PutTask(var task)
+                    && task.node().isPresent()
+                    && task.alive()
+                    && placed.add(task.key())) {
+                check(world, task);
+            }
+        }
+    }
+
+    @Override
+    public void beforeStart(World world, NodeId node, TaskKey task) {
+        world.state
+                .tasks()
+                .get(task)
+                .filter(found -> found.staying()
+                        && RunOnce.source(world.state.spec(found.spec())).isEmpty())
+                .ifPresent(found -> check(world, found));
+    }
+
+    private void check(World world, Task task) {
+        var spec = world.state.spec(task.spec());
+        if (failover || spec.mode().onEachNode()) {
+            return;
+        }
+        var source = RunOnce.source(spec);
+        if (source.flatMap(world::service)
+                .filter(service -> world.state.spec(service).mode().onEachNode())
+                .isPresent()) {
+            return;
+        }
+        volumes(spec).filter(mount -> !mount.disposable()).forEach(mount -> {
+            var volume = name(mount);
+            int found = data(volume, task.node().orElseThrow());
+            var replica = spec.name() + "." + task.slot().suffix();
+            boolean once = source.isPresent() || spec.mode().job();
+            var own = once ? null : used(volume).get(replica);
+            if (own != null) {
+                Violation.unless(own == found, "%s starts without its data in %s: %s", replica, volume, task);
+            } else if (once && volumes(spec).count() == 1) {
+                Violation.unless(
+                        used(volume).isEmpty()
+                                || used(volume).containsValue(found)
+                                || everFailedOver
+                                || partlyKnown.contains(volume),
+                        "%s runs beside the data in %s: %s",
+                        replica,
+                        volume,
+                        task);
+            }
+            if (!once && !mount.readOnly()) {
+                used(volume).put(replica, found);
+            }
+        });
+    }
+
+    private int data(String volume, NodeId node) {
+        return disk(volume).computeIfAbsent(node, _ -> ++dataSets);
+    }
+
+    private Map<NodeId, Integer> disk(String volume) {
+        return disks.computeIfAbsent(volume, _ -> new TreeMap<>());
+    }
+
+    private Map<String, Integer> used(String volume) {
+        return used.computeIfAbsent(volume, _ -> new TreeMap<>());
+    }
+
+    private static Stream<MountSpec.Volume> volumes(ServiceSpec spec) {
+        return spec.container().mounts().stream().map(MountSpec.Volume.class::cast);
+    }
+
+    private static String name(MountSpec.Volume volume) {
+        return volume.name().orElseThrow();
+    }
+}

@@ -1,0 +1,84 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.volume.VolumeOperations;
+import io.stackctl.volume.VolumeOperations.Outcome;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Runs the {@code volume} commands against the simulated cluster, and tells {@link DataStays} what they did. */
+final class VolumeCommands {
+    private static final Duration STEP = Duration.ofSeconds(1);
+    private static final int STEPS_UNTIL_STOPPED = 40;
+
+    private final World world;
+    private final DataStays model = new DataStays();
+
+    VolumeCommands(World world) {
+        this.world = world;
+        world.invariants.add(model);
+    }
+
+    boolean failover(boolean enabled) {
+        model.failover(enabled);
+        world.leader.request(
+                new Change.PutSettings(world.leader.asked().settings().waitingForVolumes(!enabled)));
+        return true;
+    }
+
+    boolean forget(String volume) {
+        boolean done = location(volume)
+                .filter(node -> apply(VolumeOperations.forget(world.leader.asked(), volume, node)))
+                .isPresent();
+        if (done) {
+            model.forgotten(volume);
+        }
+        return done;
+    }
+
+    /** An interrupted move is left as it is, and has to expire. */
+    boolean move(OperatorCommand.MoveVolume move) {
+        var to = new NodeId("n" + move.node());
+        var id = world.leader.newId();
+        var from = location(move.volume());
+        if (from.isEmpty()
+                || !apply(VolumeOperations.beginMove(
+                        world.leader.asked(), move.volume(), from.get(), to, id, world.now))) {
+            return false;
+        }
+        if (move.interrupted()) {
+            return true;
+        }
+        for (int i = 0; i < STEPS_UNTIL_STOPPED; i++) {
+            world.settle(STEP);
+            var volumes = VolumeOperations.of(world.state, id);
+            if (!world.down(from.get())
+                    && VolumeOperations.stopping(world.state, id).isEmpty()
+                    && !volumes.isEmpty()) {
+                volumes.forEach(volume -> model.moved(world, volume.name(), from.get(), to));
+                Violation.unless(apply(VolumeOperations.commit(world.state, id)), "a finished move is refused");
+                world.coverage.count("volume moved");
+                return true;
+            }
+            apply(VolumeOperations.renew(world.state, id, world.now));
+        }
+        apply(VolumeOperations.abandon(world.leader.asked(), id));
+        return false;
+    }
+
+    private Optional<NodeId> location(String volume) {
+        return world.leader
+                .asked()
+                .volumes()
+                .get(volume)
+                .flatMap(known -> known.nodes().stream().findFirst());
+    }
+
+    private boolean apply(Outcome outcome) {
+        if (outcome instanceof Outcome.Accepted(var changes)) {
+            world.leader.request(changes.toArray(Change[]::new));
+        }
+        return outcome instanceof Outcome.Accepted;
+    }
+}

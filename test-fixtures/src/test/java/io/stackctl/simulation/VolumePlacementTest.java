@@ -1,0 +1,243 @@
+package io.stackctl.simulation;
+
+import static io.stackctl.simulation.ReleaseSteps.deploy;
+import static io.stackctl.simulation.ReleaseSteps.file;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import io.stackctl.event.ClusterEvents;
+import io.stackctl.plan.PlacementPreview;
+import io.stackctl.plan.ServiceOperations.Operation;
+import io.stackctl.plan.StackPlan;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Where tasks with node-local volumes run, on three nodes. {@link DataStays} checks every placement as well. */
+class VolumePlacementTest {
+    private final ReleaseSteps steps = new ReleaseSteps(OperatorScenario.ofNodes(3));
+
+    @AfterEach
+    void rmLeavesNothing() {
+        steps.scenario.finish();
+    }
+
+    @Test
+    void aDatabaseStaysOnItsNodeThoughOthersAreEmptier() {
+        steps.deploy("db good:1 replicas=1 volume=data");
+        var home = nodes("db");
+        var filler = "filler good:2 replicas=3 node=" + home.getFirst();
+        steps.deploy("db good:1 replicas=1 volume=data", filler);
+
+        assertThat(steps.deploy("db good:3 replicas=1 volume=data pre-deploy=good", filler))
+                .isInstanceOf(Verdict.Converged.class);
+        assertThat(nodes("db")).isEqualTo(home);
+        assertThat(nodes("db-pre-deploy")).isEqualTo(home);
+        for (var command : List.of(
+                new OperatorCommand.Rollback("a", 0),
+                new OperatorCommand.Rebalance(),
+                new OperatorCommand.Operate(Operation.STOP, "a", "db"),
+                new OperatorCommand.Operate(Operation.START, "a", "db"),
+                new OperatorCommand.Run("a", "db", "good"))) {
+            steps.accepted(command);
+            steps.scenario.comesToRest();
+        }
+        assertThat(nodes("db")).isEqualTo(home);
+        assertThat(nodes("db-run-1")).isEqualTo(home);
+
+        steps.accepted(new OperatorCommand.RemoveStack("a", false));
+        steps.deploy(filler);
+        steps.deploy("postgres good:4 replicas=1 volume=data", filler);
+        assertThat(nodes("postgres")).isEqualTo(home);
+    }
+
+    @Test
+    void replicasSpreadAndReturnToTheirOwnCopies() {
+        steps.deploy("web good:1 replicas=3 volume=data");
+        var before = nodes("web");
+        steps.deploy("web good:1 replicas=1 volume=data");
+        steps.deploy("web good:2 replicas=3 volume=data");
+
+        assertThat(before).doesNotHaveDuplicates().hasSize(3);
+        assertThat(nodes("web")).isEqualTo(before);
+    }
+
+    @Test
+    void servicesThatShareVolumesArePlacedWhereAllOfThemMayRun() {
+        steps.deploy(
+                "app good:1 replicas=1 volume=data",
+                "db good:2 replicas=1 volume=logs",
+                "front good:3 replicas=2 volume=data read-only",
+                "report good:4 replicas=1 JOB volume=data volume=logs node=n2");
+
+        assertThat(Stream.of("app", "db", "front", "report").flatMap(name -> nodes(name).stream()))
+                .hasSize(5)
+                .containsOnly("n2");
+    }
+
+    @Test
+    void servicesThatConstraintsSeparateKeepOwnCopiesWithAWarning() {
+        var plan = plan("one good:1 replicas=1 volume=data node=n0", "two good:2 replicas=1 volume=data node=n1");
+
+        assertThat(plan.warnings()).singleElement().asString().contains("a_one, a_two use separate copies on n0, n1");
+        assertThat(plan.placement().volumes())
+                .containsExactly(new PlacementPreview.Volume("a_data", List.of(), List.of("n0", "n1")));
+        steps.scenario.comesToRest();
+        assertThat(nodes("two")).containsExactly("n1");
+    }
+
+    @Test
+    void startFirstIsReportedAsTwoWriters() {
+        assertThat(plan("db good:1 replicas=1 volume=data start-first").warnings())
+                .singleElement()
+                .asString()
+                .contains("two tasks will write to volume a_data");
+    }
+
+    @Test
+    void aConstraintThatContradictsTheDataIsRefusedUntilTheVolumeHasMoved() {
+        steps.deploy("db good:1 replicas=1 volume=data volume=logs node=n0");
+
+        for (var name : List.of("db", "renamed")) {
+            assertThat(steps.refused(deploy(file("a", name + " good:1 replicas=1 volume=data node=n1"), 0)))
+                    .contains("n0: holds volume a_data", "stackctl volume move a_data NODE");
+        }
+        steps.accepted(new OperatorCommand.MoveVolume("a_data", 1, false));
+        assertThat(steps.deploy("db good:1 replicas=1 volume=data volume=logs node=n1"))
+                .isInstanceOf(Verdict.Converged.class);
+        assertThat(volume("a_logs").copies())
+                .containsExactly(
+                        Map.entry(new NodeId("n0"), LocalVolume.Copy.RETIRED),
+                        Map.entry(new NodeId("n1"), LocalVolume.Copy.CURRENT));
+    }
+
+    @Test
+    void aServiceCannotMountVolumesOfTwoNodes() {
+        var one = "one good:1 replicas=1 volume=data";
+        var two = "two good:2 replicas=1 volume=logs";
+        steps.deploy(one, two);
+
+        assertThat(steps.refused(deploy(file("a", one, two, "backup good:3 SCHEDULED volume=data volume=logs"), 0)))
+                .contains("volume a_data is on n0, and volume a_logs is on n1");
+    }
+
+    @Test
+    void anInterruptedMoveExpiresAndTheTaskRestartsWithTheOldCopy() {
+        steps.deploy("db good:1 replicas=1 volume=data");
+        steps.accepted(new OperatorCommand.MoveVolume("a_data", 2, true));
+        steps.accepted(new OperatorCommand.Wait(15_000));
+        assertThat(nodes("db")).isEmpty();
+        assertThat(waits()).containsExactly("volume a_data is being moved from node n0 to node n2");
+
+        steps.accepted(new OperatorCommand.ChangeLeader());
+        steps.accepted(new OperatorCommand.Wait(30_000));
+        assertThat(nodes("db")).containsExactly("n0");
+        assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n0"));
+    }
+
+    @Test
+    void aTaskWaitsForItsLostNodeUntilTheVolumeIsForgotten() {
+        steps.deploy("db good:1 replicas=1 volume=data");
+        var before = steps.world.state;
+        mark("n0", Node.State.DOWN);
+
+        assertThat(waits())
+                .singleElement()
+                .asString()
+                .contains("volume a_data is on node n0, which is down", "stackctl volume forget a_data");
+        var after = steps.world.state;
+        assertThat(ClusterEvents.of(
+                        before,
+                        after,
+                        after.at(),
+                        after.tasks().values().<Change>map(Change.PutTask::new).toList()))
+                .singleElement()
+                .satisfies(event ->
+                        assertThat(event.action() + " " + event.message()).startsWith("waiting volume a_data"));
+
+        steps.accepted(new OperatorCommand.ForgetVolume("a_data"));
+        steps.accepted(new OperatorCommand.Wait(15_000));
+        assertThat(nodes("db")).containsExactly("n1");
+        mark("n0", Node.State.READY);
+        assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n1"));
+    }
+
+    @Test
+    void aDrainMovesOnlyDisposableVolumesUnlessTheClusterFailsOver() {
+        steps.deploy("db good:1 replicas=1 volume=data", "proxy good:2 replicas=3 volume=cache");
+        steps.accepted(new OperatorCommand.Drain(0, true));
+        steps.scenario.comesToRest();
+        assertThat(nodes("db")).containsExactly("n0");
+        assertThat(nodes("proxy")).hasSize(3).doesNotContain("n0");
+        assertThat(waits()).singleElement().asString().contains("which is drained", "stackctl volume move a_data NODE");
+
+        steps.accepted(new OperatorCommand.VolumeFailover(true));
+        steps.scenario.comesToRest();
+        assertThat(nodes("db")).hasSize(1).doesNotContain("n0");
+        assertThat(volume("a_data").copies()).containsEntry(new NodeId("n0"), LocalVolume.Copy.RETIRED);
+    }
+
+    @Test
+    void anUpgradedClusterTakesLocationsFromItsTasks() {
+        steps.accepted(new OperatorCommand.VolumeFailover(true));
+        steps.world.leader.request(
+                new Change.PutSettings(steps.world.leader.asked().settings().withFormat(5)));
+        steps.deploy("db good:1 replicas=1 volume=data node=n2", "report good:2 replicas=1 JOB volume=data node=n1");
+        assertThat(steps.world.state.volumes().isEmpty()).isTrue();
+
+        steps.world.leader.request(
+                new Change.PutSettings(steps.world.state.settings().withFormat(6)));
+        steps.scenario.comesToRest();
+        assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n2"));
+        steps.deploy("db good:3 replicas=1 volume=data");
+        assertThat(nodes("db")).containsExactly("n2");
+    }
+
+    private StackPlan plan(String... services) {
+        return new Handlers(steps.world)
+                .deploy(deploy(file("a", services), 0))
+                .orElseThrow()
+                .plan()
+                .orElseThrow();
+    }
+
+    private void mark(String name, Node.State state) {
+        var node = steps.world.state.nodes().get(new NodeId(name)).orElseThrow();
+        steps.world.leader.request(new Change.PutNode(
+                node.with(new Node.NodeStatus(state, "", node.status().address()), steps.world.now)));
+        steps.accepted(new OperatorCommand.Wait(15_000));
+    }
+
+    private LocalVolume volume(String name) {
+        return steps.world.state.volumes().get(name).orElseThrow();
+    }
+
+    private List<String> waits() {
+        return steps.world.tasks().stream()
+                .flatMap(task -> task.volumeWait().stream())
+                .toList();
+    }
+
+    /** The nodes of the service's tasks that are wanted or have completed, in the order of their slots. */
+    private List<String> nodes(String service) {
+        return steps.world
+                .state
+                .tasks()
+                .of(steps.world.service("a_" + service).orElseThrow().id())
+                .values()
+                .filter(task -> task.staying() || task.phase() == Phase.COMPLETE)
+                .sorted(Comparator.comparing(Task::slot))
+                .flatMap(task -> task.node().stream())
+                .map(NodeId::value)
+                .toList();
+    }
+}
