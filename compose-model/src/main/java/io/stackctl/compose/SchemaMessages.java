@@ -118,7 +118,8 @@ final class SchemaMessages {
                         : Optional.empty();
             }
             case ScalarValue.Text(var text) ->
-                (types.contains("number") && text.matches("-?[0-9]+")) || (types.contains("true") && isBoolean(text))
+                ((types.contains("number") || types.contains("integer")) && text.matches("-?[0-9]+"))
+                                || (types.contains("true") && isBoolean(text))
                         ? Optional.of("write it without quotes")
                         : Optional.empty();
             case ScalarValue.Null() -> Optional.of("provide a value, or remove the key");

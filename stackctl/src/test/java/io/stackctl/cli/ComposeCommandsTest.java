@@ -32,6 +32,13 @@ class ComposeCommandsTest {
     }
 
     @Test
+    void aQuotedIntegerIsReportedWithTheRemedy() throws IOException {
+        String file = write("compose.yml", "services:\n  web:\n    image: nginx\n    ports: [{target: \"80\"}]\n");
+        CommandRun run = CommandRun.withoutDaemon("config", "--compat", "-c", file);
+        assertThat(run.err()).contains("`target` must be an integer, not a string", "write it without quotes");
+    }
+
+    @Test
     void strictMakesWarningsErrors() throws IOException {
         String file = write("compose.yml", "services:\n  web:\n    image: nginx\n    container_name: web\n");
 
