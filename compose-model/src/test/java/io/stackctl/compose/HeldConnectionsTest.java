@@ -59,8 +59,8 @@ class HeldConnectionsTest {
                     {target: 80, published: 80, x-park: 11m}               | between 0s and 10m0s
                     {target: 80, published: 80, x-park: -1s}               | between 0s and 10m0s
                     {target: 80, published: 80, x-park: soon}              | duration
-                    {target: 80, published: 80, x-park: 5s, mode: host}    | for TCP ports in mode `ingress`
-                    {target: 53, published: 53, x-park: 5s, protocol: udp} | for TCP ports in mode `ingress`
+                    {target: 80, published: 80, x-park: 5s, mode: host}    | requires a TCP port in mode `ingress`
+                    {target: 53, published: 53, x-park: 5s, protocol: udp} | requires a TCP port in mode `ingress`
                     """)
     void whatCannotBeDoneIsRefused(String port, String message) {
         assertThat(load(file(port)).diagnostics().all())

@@ -63,9 +63,9 @@ class Ipv6NetworkTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    {ipam: {config: [{subnet: "fd00:1::/64"}]}}                      | network `default` has no IPv6 addresses
+                    {ipam: {config: [{subnet: "fd00:1::/64"}]}}                      | network `default` does not have IPv6 enabled
                     {enable_ipv6: true, ipam: {config: [{subnet: "fd00:1::/112"}]}}  | `fd00:1::/112` is too small
-                    {enable_ipv6: true, ipam: {config: [{subnet: "fd00:1::g/64"}]}}  | `fd00:1::g/64` is no IPv6 network
+                    {enable_ipv6: true, ipam: {config: [{subnet: "fd00:1::g/64"}]}}  | `fd00:1::g/64` is not a valid IPv6 subnet
                     {enable_ipv6: true, ipam: {config: [{subnet: "fd00:1::/64", gateway: "fd00:1::1"}]}} | `fd00:1::1` has no effect
                     {enable_ipv6: true, ipam: {config: [{subnet: "fd00:1::/64"}, {subnet: "fd00:2::/64"}]}} | a second subnet has no effect
                     """)

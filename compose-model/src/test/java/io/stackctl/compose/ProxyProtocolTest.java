@@ -48,10 +48,10 @@ class ProxyProtocolTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    {target: 80, x-publish: {proxy_protocol: v1}}                | `v1` is no `proxy_protocol`
+                    {target: 80, x-publish: {proxy_protocol: v1}}                | `v1` is not a valid value for `proxy_protocol`
                     {target: 80, x-publish: {proxy: v2}}                         | `proxy`
-                    {target: 80, mode: host, x-publish: {proxy_protocol: v2}}    | for TCP ports in mode `ingress`
-                    {target: 53, protocol: udp, x-publish: {proxy_protocol: v2}} | for TCP ports in mode `ingress`
+                    {target: 80, mode: host, x-publish: {proxy_protocol: v2}}    | requires a TCP port in mode `ingress`
+                    {target: 53, protocol: udp, x-publish: {proxy_protocol: v2}} | requires a TCP port in mode `ingress`
                     """)
     void whatCannotBeDoneIsRefused(String port, String message) {
         assertThat(load(WEB.formatted(port)).diagnostics().errors())

@@ -37,7 +37,7 @@ class DataPathCheckTest {
         assertThat(trouble("172.30.0.0/20")).isEmpty();
         assertThat(trouble("10.255.0.0/16"))
                 .isEqualTo("range 10.255.0.0/16 overlaps 10.0.0.0/8, an address pool for container networks");
-        assertThat(trouble("172.20.0.0/16")).isEqualTo("range 172.20.0.0/16 is in use: node-a has 172.20.0.7");
+        assertThat(trouble("172.20.0.0/16")).isEqualTo("range 172.20.0.0/16 is in use: node-a has address 172.20.0.7");
         assertThat(trouble("172.21.8.0/24"))
                 .isEqualTo("range 172.21.8.0/24 is in use: node-a has a route to 172.21.0.0/16");
         assertThat(trouble("172.22.0.0/16"))

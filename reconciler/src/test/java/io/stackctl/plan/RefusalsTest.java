@@ -181,7 +181,8 @@ class RefusalsTest {
         assertThat(deploys.refused(Specs.stack("demo", withReplicas(spec, 3))))
                 .singleElement()
                 .asString()
-                .startsWith("only 2 of 3 tasks of service \"demo_web\" can be placed:\n  node-a, node-b: has its 1");
+                .startsWith(
+                        "only 2 of 3 tasks of service \"demo_web\" can be placed:\n  node-a, node-b: already at the service's limit of 1");
     }
 
     @Test

@@ -13,7 +13,7 @@ class DoctorCommandTest {
         assertThat(run.out().lines().map(line -> line.replaceAll(" {2,}", "|")))
                 .containsExactly(
                         "LEVEL|CHECK|FINDING|REMEDY",
-                        "fail|daemon|no daemon at unix:///run/stackctl/stackctl.sock|start it: "
+                        "fail|daemon|no daemon at unix:///run/stackctl/stackctl.sock|start the daemon: "
                                 + DaemonHint.ofThisMachine().command());
     }
 

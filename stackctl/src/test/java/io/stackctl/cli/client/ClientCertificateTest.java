@@ -18,9 +18,9 @@ class ClientCertificateTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "'', is not a client certificate: it must contain",
-        "'-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----', is damaged",
-        "'-----BEGIN CERTIFICATE-----\n=\n-----END CERTIFICATE-----', is damaged",
-        "'-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----', is damaged",
+        "'-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----', is corrupt",
+        "'-----BEGIN CERTIFICATE-----\n=\n-----END CERTIFICATE-----', is corrupt",
+        "'-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----', is corrupt",
         "'-----BEGIN RSA PRIVATE KEY-----\nAAAA\n-----END RSA PRIVATE KEY-----', it contains a PEM block of type RSA PRIVATE KEY",
     })
     void whatIsNoneIsNamed(String text, String reason) {

@@ -233,7 +233,8 @@ class ChecksTest {
         var ready = node("w1", Node.Role.WORKER, Node.State.READY, 1, true);
         var failing = ready.with(ready.description().withSyncError("nft failed:\nno such file"), NOW);
         var behind = failing.with(new Node.NodeStatus(Node.State.READY, Lag.BEHIND.message(), ""), NOW);
-        var expected = Lag.BEHIND.message() + "; cause: nft failed: no such file";
+        var expected = "out of sync: DNS and load balancer updates are not being applied; the node gets no new tasks"
+                + "; cause: nft failed: no such file";
 
         assertThat(cluster("id-m1", manager("m1", Node.State.READY), behind))
                 .extracting(Finding::text)

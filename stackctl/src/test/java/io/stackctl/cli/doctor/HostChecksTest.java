@@ -20,7 +20,7 @@ class HostChecksTest {
         assertThat(found(List.of("chain input may drop"), Optional.empty()))
                 .containsExactly(Finding.warn(
                         HostChecks.CHECK,
-                        "on m1 chain input may drop",
+                        "on m1, chain input may drop",
                         "insert this as the first rule of that chain: ct mark 1 accept"));
     }
 

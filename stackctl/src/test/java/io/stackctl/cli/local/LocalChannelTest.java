@@ -259,7 +259,7 @@ class LocalChannelTest {
     void moreBesideTheAnswerThanThereIsRoomForIsAnError() {
         refusal = Status.ABORTED;
         channel = new LocalChannel(socket, ANSWER_BYTES, 4_000, this::streams);
-        assertThatThrownBy(() -> call(REFUSE, bytes(5_000))).hasMessageContaining("more than 4000 bytes");
+        assertThatThrownBy(() -> call(REFUSE, bytes(5_000))).hasMessageContaining("exceeds 4000 bytes");
     }
 
     @Test
