@@ -2,6 +2,7 @@ package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.inspect.DefaultValues;
@@ -135,8 +136,17 @@ final class TaskReads {
         return name.equals(wanted) || name.startsWith(wanted + ".");
     }
 
+    /**
+     * Returns the desired state for Docker clients. A task that is draining already counts as unwanted, so that a proxy
+     * that polls for tasks stops using it before it is stopped.
+     */
     private static String word(Task task) {
-        return task.desired().name().toLowerCase(Locale.ROOT);
+        var desired = switch (task.serving()) {
+            case Serving.Leaving leaving -> leaving.end();
+            case Serving.Draining draining -> draining.end();
+            case Serving.Pending _, Serving.In _, Serving.Out _ -> task.desired();
+        };
+        return (task.wanted() ? desired : task.desired()).name().toLowerCase(Locale.ROOT);
     }
 
     Fields of(Task task) {
@@ -145,6 +155,7 @@ final class TaskReads {
                 .object(
                         "Version",
                         new Fields().put("Index", Value.of(task.version().value())))
+                .text("DesiredState", word(task))
                 .put("Volumes", Value.nothing());
         if (spec.mode().job()) {
             fields.object("JobIteration", new Fields().number("Index", ServiceReads.iteration(task.version())));
