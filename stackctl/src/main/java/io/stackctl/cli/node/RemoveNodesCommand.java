@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl node rm worker1",
             "",
-            "A removed node keeps its containers until you run stackctl swarm leave on that node."
+            "A removed node stops and removes its task containers as soon as it reaches a manager."
         })
 public final class RemoveNodesCommand implements Callable<Integer> {
     private final CommandContext context;
