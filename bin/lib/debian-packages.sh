@@ -85,6 +85,7 @@ install_for_engines() {
   has_program modprobe || needed="$needed kmod"
   has_program conntrack || needed="$needed conntrack"
   has_program docker-registry || needed="$needed docker-registry"
+  has_program curl || needed="$needed curl"
   has_program gcc && [ -e /usr/include/stdio.h ] || needed="$needed gcc libc6-dev"
   [ -z "$(echo $needed)" ] || install_packages "$1" $needed
 }

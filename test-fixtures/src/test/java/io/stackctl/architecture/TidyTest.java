@@ -1,17 +1,17 @@
 package io.stackctl.architecture;
 
+import static io.stackctl.architecture.SourceTree.ROOT;
+import static io.stackctl.architecture.SourceTree.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks source hygiene. */
@@ -24,8 +24,6 @@ class TidyTest {
     private static final Set<String> TEXT = Set.of("java", "proto", "md", "xml", "yml", "yaml", "sh");
 
     private static final Pattern METHOD = Pattern.compile("void (\\w+_\\w*)\\(");
-
-    private static final Path ROOT = root();
 
     @Test
     void everyPackageSaysWhatItIsFor() throws IOException {
@@ -70,28 +68,5 @@ class TidyTest {
             }
         }
         assertThat(found).as("methods whose words are joined by underscores").isEmpty();
-    }
-
-    private static List<Path> files(String extension) throws IOException {
-        try (Stream<Path> all = Files.walk(ROOT)) {
-            return all.filter(Files::isRegularFile)
-                    .filter(file -> file.toString().endsWith("." + extension))
-                    .filter(file -> Stream.of("target", ".git", "node_modules")
-                            .noneMatch(
-                                    folder -> ROOT.relativize(file).toString().contains(folder + "/")))
-                    .sorted()
-                    .toList();
-        }
-    }
-
-    private static Path root() {
-        var folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("schemas/wire/pom.xml"))) {
-            folder = folder.getParent();
-            if (folder == null) {
-                throw new IllegalStateException("run this inside the source tree");
-            }
-        }
-        return folder;
     }
 }

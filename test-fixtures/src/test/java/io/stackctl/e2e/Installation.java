@@ -304,6 +304,21 @@ final class Installation implements AutoCloseable {
         return tool(arguments).command();
     }
 
+    /** Runs a shell command in this installation's directory, where {@code stackctl} connects to this daemon. */
+    Ended shell(String command) throws IOException {
+        var shell = new ProcessBuilder("sh", "-c", command).directory(folder.toFile());
+        shell.environment().put("PATH", BIN + ":" + System.getenv("PATH"));
+        shell.environment().put("STACKCTL_HOST", host());
+        // Keeps curl from sending requests for local ports to a configured proxy.
+        shell.environment().put("no_proxy", "127.0.0.1");
+        return end(begun(shell));
+    }
+
+    /** The options for {@code swarm init} that avoid the ports and subnets of other tests. */
+    String initOptions() {
+        return "--listen-addr " + address + " --default-addr-pool " + pool;
+    }
+
     private ProcessBuilder tool(String... arguments) {
         var command = new ArrayList<>(List.of(
                 "/usr/bin/env",
