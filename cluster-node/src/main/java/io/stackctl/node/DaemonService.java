@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.member.Membership;
+import io.stackctl.node.member.MembershipOperations;
 import io.stackctl.node.member.RestoreUpload;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.wire.proto.DaemonGrpc;
@@ -26,60 +26,32 @@ import io.stackctl.wire.proto.RestoreOptionsMessage;
 import io.stackctl.wire.proto.UnlockClusterReply;
 import io.stackctl.wire.proto.UnlockClusterRequest;
 import java.nio.file.Path;
-import java.util.List;
 
 /** The gRPC service that a daemon offers whether or not it belongs to a cluster. */
 final class DaemonService extends DaemonGrpc.DaemonImplBase {
-    /** The daemon operations that the service delegates to. */
-    interface Membership {
-        DaemonStatusReply status() throws InterruptedException;
-
-        InitClusterReply init(InitClusterRequest request) throws StoreException, StatusException, InterruptedException;
-
-        JoinClusterReply join(JoinClusterRequest request) throws StoreException, StatusException, InterruptedException;
-
-        /** Fails if this node already belongs to a cluster. */
-        void checkAlone() throws StatusException, InterruptedException;
-
-        RestoreClusterReply restore(Path backup, RestoreOptionsMessage options)
-                throws StoreException, StatusException, InterruptedException;
-
-        RecoverClusterReply recover(RecoverClusterRequest request) throws StatusException, InterruptedException;
-
-        void unlock(String unlockKey) throws StoreException, StatusException, InterruptedException;
-
-        MoveNodeReply move(MoveNodeRequest request) throws StoreException, StatusException, InterruptedException;
-
-        /**
-         * Leaves the cluster. Returns warnings about resources that could not be removed, which either remain or are
-         * removed later.
-         */
-        List<String> leave(boolean force) throws StoreException, StatusException, InterruptedException;
-    }
-
     private static final String UPLOAD = "restore.backup";
 
-    private final Membership membership;
+    private final MembershipOperations operations;
     private final Path dataDirectory;
 
-    DaemonService(Membership membership, Path dataDirectory) {
-        this.membership = membership;
+    DaemonService(MembershipOperations operations, Path dataDirectory) {
+        this.operations = operations;
         this.dataDirectory = dataDirectory;
     }
 
     @Override
     public void status(DaemonStatusRequest request, StreamObserver<DaemonStatusReply> observer) {
-        answer(observer, membership::status);
+        answer(observer, operations::status);
     }
 
     @Override
     public void initCluster(InitClusterRequest request, StreamObserver<InitClusterReply> observer) {
-        answer(observer, () -> membership.init(request));
+        answer(observer, () -> operations.init(request));
     }
 
     @Override
     public void joinCluster(JoinClusterRequest request, StreamObserver<JoinClusterReply> observer) {
-        answer(observer, () -> membership.join(request));
+        answer(observer, () -> operations.join(request));
     }
 
     @Override
@@ -87,13 +59,13 @@ final class DaemonService extends DaemonGrpc.DaemonImplBase {
         var restore = new RestoreUpload.Restore() {
             @Override
             public void check() throws StatusException, InterruptedException {
-                membership.checkAlone();
+                operations.checkAlone();
             }
 
             @Override
             public RestoreClusterReply run(Path backup, RestoreOptionsMessage options)
                     throws StoreException, StatusException, InterruptedException {
-                return membership.restore(backup, options);
+                return operations.restore(backup, options);
             }
         };
         return new RestoreUpload(dataDirectory.resolve(UPLOAD), restore, observer);
@@ -101,13 +73,13 @@ final class DaemonService extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void recoverCluster(RecoverClusterRequest request, StreamObserver<RecoverClusterReply> observer) {
-        answer(observer, () -> membership.recover(request));
+        answer(observer, () -> operations.recover(request));
     }
 
     @Override
     public void leaveCluster(LeaveClusterRequest request, StreamObserver<LeaveClusterReply> observer) {
         answer(observer, () -> {
-            var left = membership.leave(request.getForce());
+            var left = operations.leave(request.getForce());
             return LeaveClusterReply.newBuilder().addAllWarnings(left).build();
         });
     }
@@ -115,14 +87,14 @@ final class DaemonService extends DaemonGrpc.DaemonImplBase {
     @Override
     public void unlockCluster(UnlockClusterRequest request, StreamObserver<UnlockClusterReply> observer) {
         answer(observer, () -> {
-            membership.unlock(request.getUnlockKey());
+            operations.unlock(request.getUnlockKey());
             return UnlockClusterReply.getDefaultInstance();
         });
     }
 
     @Override
     public void moveNode(MoveNodeRequest request, StreamObserver<MoveNodeReply> observer) {
-        answer(observer, () -> membership.move(request));
+        answer(observer, () -> operations.move(request));
     }
 
     private interface Work<R> {

@@ -2,6 +2,7 @@ package io.stackctl.node;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.stackctl.node.member.MembershipOperations;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DaemonStatusReply;
 import io.stackctl.wire.proto.DaemonStatusRequest;
@@ -11,16 +12,16 @@ import io.stackctl.wire.proto.DaemonStatusRequest;
  * socket.
  */
 final class RemoteDaemonService extends DaemonGrpc.DaemonImplBase {
-    private final DaemonService.Membership membership;
+    private final MembershipOperations operations;
 
-    RemoteDaemonService(DaemonService.Membership membership) {
-        this.membership = membership;
+    RemoteDaemonService(MembershipOperations operations) {
+        this.operations = operations;
     }
 
     @Override
     public void status(DaemonStatusRequest request, StreamObserver<DaemonStatusReply> observer) {
         try {
-            observer.onNext(membership.status());
+            observer.onNext(operations.status());
             observer.onCompleted();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();

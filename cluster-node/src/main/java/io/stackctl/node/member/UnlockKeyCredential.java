@@ -1,8 +1,6 @@
-package io.stackctl.node;
+package io.stackctl.node.member;
 
 import io.stackctl.cluster.Node;
-import io.stackctl.node.member.Membership;
-import io.stackctl.node.member.NodeConfig;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.store.UnlockKey;

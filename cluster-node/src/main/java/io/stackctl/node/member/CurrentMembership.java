@@ -1,0 +1,240 @@
+package io.stackctl.node.member;
+
+import io.grpc.ManagedChannel;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.agent.LockedLeases;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.net.EventLoops;
+import io.stackctl.node.store.DataKeys;
+import io.stackctl.node.store.FatalExit;
+import io.stackctl.node.store.StoreException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tracks whether this node is a cluster member, locked, departing or in no cluster, and switches between these states. */
+public final class CurrentMembership implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(CurrentMembership.class);
+
+    private final NodeConfig config;
+    private final Function<Owner, ContainerRuntime> engines;
+    private final DataKeys keys;
+    private final EventLoops loops;
+    private final Supplier<ManagedChannel> dial;
+    private final Consumer<Membership> onManager;
+    private final FatalExit fatal;
+    private final SwitchedServices services = new SwitchedServices();
+    /** Serializes joining and leaving, so that concurrent callers never see a half-completed membership change. */
+    private final ReentrantLock joining = new ReentrantLock();
+    /** Released once the daemon knows which cluster it belongs to. Requests on the local socket block until then. */
+    private final CountDownLatch ready = new CountDownLatch(1);
+
+    private final Departures departures;
+    private volatile Optional<Membership> membership = Optional.empty();
+    private volatile Optional<LockedNode> locked = Optional.empty();
+
+    /** Work that may change the membership. */
+    interface Change<R, E extends Exception> {
+        R run() throws E, StoreException, InterruptedException;
+    }
+
+    /**
+     * Creates the tracker. Callers block until {@link #resume} has run.
+     *
+     * @param dial opens a channel to the daemon's own socket
+     * @param onManager runs before each membership in the manager role starts
+     */
+    public CurrentMembership(
+            NodeConfig config,
+            Function<Owner, ContainerRuntime> engines,
+            DataKeys keys,
+            EventLoops loops,
+            Supplier<ManagedChannel> dial,
+            Consumer<Membership> onManager,
+            FatalExit fatal) {
+        this.config = config;
+        this.engines = engines;
+        this.keys = keys;
+        this.loops = loops;
+        this.dial = dial;
+        this.onManager = onManager;
+        this.fatal = fatal;
+        this.departures = new Departures(config, engines, keys, services, joining);
+    }
+
+    /** Continues in the state that the data directory records. */
+    public void resume() throws StoreException {
+        var identity = NodeIdentity.read(config.dataDirectory());
+        if (departures.resume()) {
+            LOG.info("this node is not part of a cluster");
+        } else if (identity.isEmpty()) {
+            services.shut();
+        } else if (UnlockKeyCredential.isMissing(config, keys)) {
+            locked = Optional.of(LockedNode.of(config, engines, identity.get()));
+            services.lock();
+            LOG.warn("this manager is locked and will not start any tasks; run stackctl swarm unlock and enter the "
+                    + "unlock key");
+        } else {
+            open(identity.get());
+        }
+        ready.countDown();
+    }
+
+    /** Opens once {@link #resume} has run. */
+    public CountDownLatch ready() {
+        return ready;
+    }
+
+    /** Empty while the node is locked or in no cluster. */
+    public Optional<Membership> get() {
+        return membership;
+    }
+
+    /** The node's identity while the node is locked. */
+    public Optional<NodeIdentity> locked() {
+        return locked.map(LockedNode::identity);
+    }
+
+    public Departures departures() {
+        return departures;
+    }
+
+    /** The services on the local socket that depend on the membership. */
+    public SwitchedServices services() {
+        return services;
+    }
+
+    /** Runs a change once the daemon is ready and no other change is running. */
+    <R, E extends Exception> R exclusively(Change<R, E> change) throws E, StoreException, InterruptedException {
+        ready.await();
+        joining.lockInterruptibly();
+        try {
+            return change.run();
+        } finally {
+            joining.unlock();
+        }
+    }
+
+    Membership open(NodeIdentity identity) throws StoreException {
+        var opened = Membership.open(config, engines, identity, keys, loops, dial, new ReportedChanges(), fatal);
+        membership = Optional.of(opened);
+        if (opened.managing()) {
+            services.open(opened.services());
+            onManager.accept(opened);
+        } else {
+            services.shutOfWorker();
+        }
+        opened.start();
+        LOG.info("node {} of cluster {}", identity.node(), identity.cluster());
+        return opened;
+    }
+
+    /**
+     * Reopens the membership from the data on disk, and exits the daemon if that fails.
+     *
+     * @param close closes the previous membership
+     * @param problem the prefix of the fatal error message
+     */
+    Membership reopenOrExit(Runnable close, NodeIdentity identity, String problem) throws StoreException {
+        try {
+            return reopen(close, identity);
+        } catch (StoreException | RuntimeException failed) {
+            fatal.exit(problem + ": " + failed.getMessage(), failed);
+            throw failed;
+        }
+    }
+
+    /** Containers keep running, as they do across a daemon restart. */
+    private Membership reopen(Runnable close, NodeIdentity identity) throws StoreException {
+        services.startAgain();
+        close.run();
+        return open(identity);
+    }
+
+    /** Resumes the membership of a locked node whose data keys have been decrypted. */
+    Membership unlocked() throws StoreException {
+        var node = locked.orElseThrow();
+        locked = Optional.empty();
+        return reopenOrExit(node::close, node.identity(), "cannot resume this node's swarm membership");
+    }
+
+    /** Continues at the addresses of the new identity. */
+    void moved(NodeIdentity next) throws StoreException {
+        if (locked.isPresent()) {
+            locked = locked.map(node -> node.at(next));
+        } else {
+            reopenOrExit(membership.orElseThrow()::close, next, "cannot resume this node's swarm membership");
+        }
+    }
+
+    void depart(Membership member, Departure.Reason reason) throws StoreException, InterruptedException {
+        departures.begin(reason);
+        membership = Optional.empty();
+        member.leave();
+    }
+
+    /** A locked node cannot read its data, but it can still delete it. */
+    void departLocked() throws StoreException {
+        var node = locked.orElseThrow();
+        departures.begin(Departure.Reason.LEFT);
+        locked = Optional.empty();
+        node.leases().ifPresent(LockedLeases::giveUp);
+        node.close();
+    }
+
+    @Override
+    public void close() {
+        departures.close();
+        services.shut();
+        locked.ifPresent(LockedNode::close);
+        membership.ifPresent(Membership::close);
+    }
+
+    /** Applies role changes and removals on separate threads, because the membership that reports them must be closed first. */
+    private final class ReportedChanges implements Membership.Changes {
+        @Override
+        public void role(Node.Role role) {
+            var name = role.name().toLowerCase(Locale.ROOT);
+            apply("switch to the " + name + " role", () -> {
+                if (membership.isPresent()) {
+                    LOG.info("this node is now a {}", name);
+                    reopen(membership.get()::close, membership.get().identity());
+                }
+                return membership;
+            });
+        }
+
+        @Override
+        public void removed(NodeId node) {
+            apply("shut down this node's tasks after its removal", () -> {
+                var member = membership.filter(now -> now.identity().node().equals(node));
+                if (member.isPresent()) {
+                    LOG.warn("the managers report that this node was removed from the swarm; stopping its tasks");
+                    depart(member.get(), Departure.Reason.REMOVED);
+                    var _ = departures.resume();
+                }
+                return membership;
+            });
+        }
+
+        private void apply(String what, Change<Optional<Membership>, RuntimeException> change) {
+            Thread.ofVirtual().name("membership").start(() -> {
+                try {
+                    var _ = exclusively(change);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                } catch (StoreException | RuntimeException e) {
+                    fatal.exit("cannot " + what + ": " + e.getMessage(), e);
+                }
+            });
+        }
+    }
+}
