@@ -16,7 +16,10 @@ final class OutdatedTasks {
         }
         var wanted = draft.spec(service);
         var has = draft.spec(task);
+        // The scheduler places a task by its own spec, so one that still waits for a node must not keep the old
+        // placement.
         return !wanted.keepsTasksOf(has)
+                || (task.node().isEmpty() && !wanted.placement().equals(has.placement()))
                 || (!wanted.placement().constraints().equals(has.placement().constraints())
                         && misplaced(draft, service, task));
     }

@@ -18,6 +18,7 @@ import io.stackctl.release.ReleaseState;
 import io.stackctl.view.Pictures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,6 +234,14 @@ class ReleaseTest {
                 .contains("a_web-pre-deploy", "alongside the running tasks of a_web");
         assertThat(steps.refused(new OperatorCommand.Run("a", "web", "batch")))
                 .contains("alongside the running tasks of a_web");
+    }
+
+    @Test
+    void correctingAConstraintReplacesTheTasksThatItKeptPending() {
+        steps.accepted(new OperatorCommand.Deploy(
+                file("a", "web good:1 node=missing"), true, 0, Optional.empty(), false, true, 0));
+
+        assertThat(steps.deploy("web good:1 node=n0")).isInstanceOf(Verdict.Converged.class);
     }
 
     @Test
