@@ -38,7 +38,7 @@ import io.stackctl.node.control.probe.ConnectivityService;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.request.InitializeCluster;
-import io.stackctl.node.control.request.RecoverAsSoleManager;
+import io.stackctl.node.control.request.ForceNewCluster;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.CertificateService;
@@ -294,7 +294,7 @@ public final class ControlPlane implements AutoCloseable {
         new Recovery(peers.quorum(), publisher::state).standAlone();
         // This manager's leadership of the previous group may only now be ending.
         return Replies.await(
-                loop.askOnceLeading(new RecoverAsSoleManager(id, peers.self().node()), LeaderLimits.FIRST_ELECTION));
+                loop.askOnceLeading(new ForceNewCluster(id, peers.self().node()), LeaderLimits.FIRST_ELECTION));
     }
 
     @Override

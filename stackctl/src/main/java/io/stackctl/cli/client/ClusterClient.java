@@ -76,7 +76,7 @@ public final class ClusterClient implements AutoCloseable {
                                                 + "$STACKCTL_CERTIFICATE. An operator can create one with: stackctl swarm client create"));
                 var own = ClientCertificate.read(file);
                 own.checkHolds(file.toString(), Instant.now());
-                var first = FirstReachableManager.of(ManagerAddressCache.candidates(there), TcpConnection::probe);
+                var first = ManagerFailover.of(ManagerAddressCache.candidates(there), TcpConnection::probe);
                 var thread = new ConnectionThread();
                 var connection = TcpConnection.open(first, own, thread);
                 Channel channel = there.managers()

@@ -58,9 +58,9 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
                 new Node.NodeStatus(Node.State.UNKNOWN, "", address),
                 before.createdAt(),
                 now);
-        var dropped = RecoverAsSoleManager.others(backup, self.id());
+        var dropped = ForceNewCluster.others(backup, self.id());
         var state = backup.with(List.of(new Change.PutNode(self)))
-                .with(RecoverAsSoleManager.without(backup, dropped, now))
+                .with(ForceNewCluster.without(backup, dropped, now))
                 .restoredAs(new Revision(backup.revision().value() + DisasterLimits.RESTORE_REVISIONS), backup.at());
         return new RestoredState(state, self, dropped);
     }

@@ -17,6 +17,6 @@ public final class SafeModeRequests implements SafeMode {
                 || request instanceof NetworkRequests.Remove
                 || request instanceof ContentRequests.Remove
                 || request instanceof InitializeCluster
-                || request instanceof RecoverAsSoleManager;
+                || request instanceof ForceNewCluster;
     }
 }

@@ -85,7 +85,7 @@ class RestoredStateTest {
 
     @Test
     void aManagerThatGoesOnAloneTakesTheOthersOut() {
-        var request = new RecoverAsSoleManager(new RequestId("r"), ASKED);
+        var request = new ForceNewCluster(new RequestId("r"), ASKED);
         var planned = request.plan(backup(), new Request.Context(NOW, new RandomIds()));
         var accepted = (Request.Planned.Accepted<List<Node>>) planned;
         var after = backup().with(accepted.changes());

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
  * Finds a reachable manager. Attempts start in order at short intervals without waiting for earlier attempts, because a
  * host that is down neither accepts nor refuses connections.
  */
-final class FirstReachableManager {
-    private FirstReachableManager() {}
+final class ManagerFailover {
+    private ManagerFailover() {}
 
     /** Opens and closes a test connection. */
     interface Probe {

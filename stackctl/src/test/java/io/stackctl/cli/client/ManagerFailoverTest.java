@@ -12,7 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FirstReachableManagerTest {
+class ManagerFailoverTest {
     @TempDir
     private Path folder = Path.of("");
 
@@ -35,9 +35,9 @@ class FirstReachableManagerTest {
     }
 
     private static HostAddress.Tcp first(String... names) throws Exception {
-        return FirstReachableManager.of(
-                List.of(names).stream().map(FirstReachableManagerTest::host).toList(),
-                FirstReachableManagerTest::probe);
+        return ManagerFailover.of(
+                List.of(names).stream().map(ManagerFailoverTest::host).toList(),
+                ManagerFailoverTest::probe);
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.List;
  * <p>The removed managers could return with their old data, form a quorum of the old configuration and elect a leader.
  * They are therefore blocked permanently: they have the CA key and can keep issuing certificates to themselves.
  */
-public record RecoverAsSoleManager(RequestId id, NodeId survivor) implements Request<List<Node>> {
+public record ForceNewCluster(RequestId id, NodeId survivor) implements Request<List<Node>> {
     @Override
     public String reason() {
         return "recover with " + survivor + " as the only manager";
