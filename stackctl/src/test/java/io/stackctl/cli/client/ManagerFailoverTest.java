@@ -36,8 +36,7 @@ class ManagerFailoverTest {
 
     private static HostAddress.Tcp first(String... names) throws Exception {
         return ManagerFailover.of(
-                List.of(names).stream().map(ManagerFailoverTest::host).toList(),
-                ManagerFailoverTest::probe);
+                List.of(names).stream().map(ManagerFailoverTest::host).toList(), ManagerFailoverTest::probe);
     }
 
     @Test
