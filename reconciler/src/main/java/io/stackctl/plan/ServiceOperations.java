@@ -35,6 +35,9 @@ public final class ServiceOperations {
         PROMOTE
     }
 
+    /** Precedes the rollback's own reason in the reason for a pause, so that it survives until the rollback resumes. */
+    private static final String ORIGINAL_REASON = "; reason for the rollback: ";
+
     private ServiceOperations() {}
 
     /** Returns the changes that apply the operation to the services. Services already in that state produce none. */
@@ -148,7 +151,17 @@ public final class ServiceOperations {
             return progress;
         }
         var what = rolling.direction() == Progress.Direction.BACK ? "rollback" : "update";
-        return new Progress.Paused(rolling.direction(), what + " paused " + why, now, true);
+        return new Progress.Paused(
+                rolling.direction(),
+                what + " paused " + why
+                        + rolling.why().map(ORIGINAL_REASON::concat).orElse(""),
+                now,
+                true);
+    }
+
+    private static String rollbackReason(Progress.Paused paused) {
+        int start = paused.why().indexOf(ORIGINAL_REASON);
+        return start < 0 ? paused.why() : paused.why().substring(start + ORIGINAL_REASON.length());
     }
 
     private static Progress resumed(ClusterState state, Service live, Instant now) {
@@ -160,7 +173,7 @@ public final class ServiceOperations {
                 now,
                 new Birth(state.revision().next(), 0),
                 TaskCounts.wanted(state, state.spec(live)),
-                paused.direction() == Progress.Direction.BACK ? Optional.of(paused.why()) : Optional.empty());
+                paused.direction() == Progress.Direction.BACK ? Optional.of(rollbackReason(paused)) : Optional.empty());
     }
 
     /**

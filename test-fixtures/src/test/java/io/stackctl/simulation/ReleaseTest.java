@@ -245,6 +245,21 @@ class ReleaseTest {
     }
 
     @Test
+    void aRollbackKeepsItsReasonWhenItIsInterrupted() {
+        steps.deploy("web good:1");
+        steps.deploy("web good:2");
+        steps.accepted(new OperatorCommand.Rollback("a", 0));
+        steps.accepted(new OperatorCommand.Operate(Operation.STOP, "a", "web"));
+        steps.accepted(new OperatorCommand.Operate(Operation.START, "a", "web"));
+        steps.scenario.comesToRest();
+
+        assertThat(steps.world.service("a_web").orElseThrow().progress())
+                .isInstanceOfSatisfying(
+                        Progress.RolledBack.class,
+                        back -> assertThat(back.why()).isEqualTo("rolled back to revision 1 on request"));
+    }
+
+    @Test
     void aPreDeployJobTakesANameThatIsFree() {
         assertThat(steps.deploy("web good:1 pre-deploy=good", "web-pre-deploy good:2"))
                 .isInstanceOf(Verdict.Converged.class);
