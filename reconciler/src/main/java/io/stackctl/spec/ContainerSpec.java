@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /**
  * The container that each task of a service runs.
@@ -83,74 +84,63 @@ public record ContainerSpec(
     }
 
     public ContainerSpec withCommand(Command other) {
-        return new ContainerSpec(
-                image,
-                other,
-                naming,
-                labels,
-                mounts,
-                secrets,
-                configs,
-                healthcheck,
-                stopSignal,
-                stopGrace,
-                privileges,
-                access,
-                logDriver,
-                pull);
+        return copy(copy -> copy.command = other);
     }
 
     public ContainerSpec withImage(String other) {
-        return new ContainerSpec(
-                other,
-                command,
-                naming,
-                labels,
-                mounts,
-                secrets,
-                configs,
-                healthcheck,
-                stopSignal,
-                stopGrace,
-                privileges,
-                access,
-                logDriver,
-                pull);
+        return copy(copy -> copy.image = other);
     }
 
     public ContainerSpec withFiles(List<FileReference> secretFiles, List<FileReference> configFiles) {
-        return new ContainerSpec(
-                image,
-                command,
-                naming,
-                labels,
-                mounts,
-                secretFiles,
-                configFiles,
-                healthcheck,
-                stopSignal,
-                stopGrace,
-                privileges,
-                access,
-                logDriver,
-                pull);
+        return copy(copy -> {
+            copy.secrets = secretFiles;
+            copy.configs = configFiles;
+        });
     }
 
     public ContainerSpec withHealthcheck(Healthcheck other) {
-        return new ContainerSpec(
-                image,
-                command,
-                naming,
-                labels,
-                mounts,
-                secrets,
-                configs,
-                Optional.of(other),
-                stopSignal,
-                stopGrace,
-                privileges,
-                access,
-                logDriver,
-                pull);
+        return copy(copy -> copy.healthcheck = Optional.of(other));
+    }
+
+    private ContainerSpec copy(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return copy.build();
+    }
+
+    /** A mutable copy of the components, so that each copy method names only what it changes. */
+    private final class Copy {
+        String image = image();
+        Command command = command();
+        Naming naming = naming();
+        SortedMap<String, String> labels = labels();
+        List<MountSpec> mounts = mounts();
+        List<FileReference> secrets = secrets();
+        List<FileReference> configs = configs();
+        Optional<Healthcheck> healthcheck = healthcheck();
+        Optional<String> stopSignal = stopSignal();
+        Duration stopGrace = stopGrace();
+        Privileges privileges = privileges();
+        NodeAccess access = access();
+        Optional<LogDriver> logDriver = logDriver();
+        PullPolicy pull = pull();
+
+        ContainerSpec build() {
+            return new ContainerSpec(
+                    image,
+                    command,
+                    naming,
+                    labels,
+                    mounts,
+                    secrets,
+                    configs,
+                    healthcheck,
+                    stopSignal,
+                    stopGrace,
+                    privileges,
+                    access,
+                    logDriver,
+                    pull);
+        }
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /**
  * The desired configuration of one service. All defaults are filled in when it is created.
@@ -123,170 +124,86 @@ public record ServiceSpec(
     }
 
     public ServiceSpec withContainer(ContainerSpec other) {
-        return new ServiceSpec(
-                name,
-                labels,
-                other,
-                mode,
-                resources,
-                restart,
-                update,
-                rollback,
-                placement,
-                networks,
-                ports,
-                endpointMode,
-                pace,
-                dependencies,
-                forceUpdate,
-                preDeploy,
-                schedule);
+        return copy(copy -> copy.container = other);
     }
 
     public ServiceSpec withMode(Mode other) {
-        return new ServiceSpec(
-                name,
-                labels,
-                container,
-                other,
-                resources,
-                restart,
-                update,
-                rollback,
-                placement,
-                networks,
-                ports,
-                endpointMode,
-                pace,
-                dependencies,
-                forceUpdate,
-                preDeploy,
-                schedule);
+        return copy(copy -> copy.mode = other);
     }
 
     public ServiceSpec withPlacement(Placement other) {
-        return new ServiceSpec(
-                name,
-                labels,
-                container,
-                mode,
-                resources,
-                restart,
-                update,
-                rollback,
-                other,
-                networks,
-                ports,
-                endpointMode,
-                pace,
-                dependencies,
-                forceUpdate,
-                preDeploy,
-                schedule);
+        return copy(copy -> copy.placement = other);
     }
 
     public ServiceSpec withNetworks(List<NetworkAttachment> others) {
-        return new ServiceSpec(
-                name,
-                labels,
-                container,
-                mode,
-                resources,
-                restart,
-                update,
-                rollback,
-                placement,
-                others,
-                ports,
-                endpointMode,
-                pace,
-                dependencies,
-                forceUpdate,
-                preDeploy,
-                schedule);
+        return copy(copy -> copy.networks = others);
     }
 
     public ServiceSpec withForceUpdate(long counter) {
-        return new ServiceSpec(
-                name,
-                labels,
-                container,
-                mode,
-                resources,
-                restart,
-                update,
-                rollback,
-                placement,
-                networks,
-                ports,
-                endpointMode,
-                pace,
-                dependencies,
-                counter,
-                preDeploy,
-                schedule);
+        return copy(copy -> copy.forceUpdate = counter);
     }
 
     public ServiceSpec withDependencies(Optional<Dependencies> other) {
-        return new ServiceSpec(
-                name,
-                labels,
-                container,
-                mode,
-                resources,
-                restart,
-                update,
-                rollback,
-                placement,
-                networks,
-                ports,
-                endpointMode,
-                pace,
-                other,
-                forceUpdate,
-                preDeploy,
-                schedule);
+        return copy(copy -> copy.dependencies = other);
+    }
+
+    public ServiceSpec withPace(Pace other) {
+        return copy(copy -> copy.pace = other);
     }
 
     public ServiceSpec withPreDeploy(List<String> command) {
-        return new ServiceSpec(
-                name,
-                labels,
-                container,
-                mode,
-                resources,
-                restart,
-                update,
-                rollback,
-                placement,
-                networks,
-                ports,
-                endpointMode,
-                pace,
-                dependencies,
-                forceUpdate,
-                command,
-                schedule);
+        return copy(copy -> copy.preDeploy = command);
     }
 
     public ServiceSpec withSchedule(Optional<Schedule> other) {
-        return new ServiceSpec(
-                name,
-                labels,
-                container,
-                mode,
-                resources,
-                restart,
-                update,
-                rollback,
-                placement,
-                networks,
-                ports,
-                endpointMode,
-                pace,
-                dependencies,
-                forceUpdate,
-                preDeploy,
-                other);
+        return copy(copy -> copy.schedule = other);
+    }
+
+    private ServiceSpec copy(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return copy.build();
+    }
+
+    /** A mutable copy of the components, so that each copy method names only what it changes. */
+    private final class Copy {
+        String name = name();
+        SortedMap<String, String> labels = labels();
+        ContainerSpec container = container();
+        Mode mode = mode();
+        Resources resources = resources();
+        Restart restart = restart();
+        Rollout update = update();
+        Rollout rollback = rollback();
+        Placement placement = placement();
+        List<NetworkAttachment> networks = networks();
+        List<PortSpec> ports = ports();
+        EndpointMode endpointMode = endpointMode();
+        Pace pace = pace();
+        Optional<Dependencies> dependencies = dependencies();
+        long forceUpdate = forceUpdate();
+        List<String> preDeploy = preDeploy();
+        Optional<Schedule> schedule = schedule();
+
+        ServiceSpec build() {
+            return new ServiceSpec(
+                    name,
+                    labels,
+                    container,
+                    mode,
+                    resources,
+                    restart,
+                    update,
+                    rollback,
+                    placement,
+                    networks,
+                    ports,
+                    endpointMode,
+                    pace,
+                    dependencies,
+                    forceUpdate,
+                    preDeploy,
+                    schedule);
+        }
     }
 }

@@ -54,23 +54,9 @@ public final class FallbackAssignments {
 
     /** The agent finds the container by the service's name, and must keep enforcing a lease. */
     private static ServiceSpec minimal(ServiceSpec spec) {
-        var bare = NewService.of(spec.name(), spec.container().image());
-        return new ServiceSpec(
-                bare.name(),
-                bare.labels(),
-                bare.container(),
-                spec.mode(),
-                bare.resources(),
-                bare.restart(),
-                bare.update(),
-                bare.rollback(),
-                bare.placement(),
-                bare.networks(),
-                bare.ports(),
-                bare.endpointMode(),
-                spec.pace(),
-                bare.dependencies(),
-                bare.forceUpdate());
+        return NewService.of(spec.name(), spec.container().image())
+                .withMode(spec.mode())
+                .withPace(spec.pace());
     }
 
     private static ServiceSpec placeholder(ClusterState state, Task task) {
