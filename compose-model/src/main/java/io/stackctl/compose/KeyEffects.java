@@ -2,9 +2,11 @@ package io.stackctl.compose;
 
 import static java.util.Map.entry;
 
+import io.stackctl.compose.model.Located;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.spec.Naming;
 import io.stackctl.yaml.Yaml;
 import java.util.Map;
 import java.util.Set;
@@ -101,6 +103,7 @@ final class KeyEffects {
             }
         }
         restart(reader);
+        dns(reader);
         reader.section("networks").entries().forEach(this::attachment);
         reader.items("volumes").stream()
                 .flatMap(mount -> ValueReader.asMapping(mount).stream())
@@ -131,6 +134,19 @@ final class KeyEffects {
             diagnostics.add(Diagnostic.at(
                             entry.key().span(), Code.NOW_HONOURED, "`" + key + "` of `" + service + "` is honoured")
                     .withLabel("docker stack ignores it"));
+        }
+    }
+
+    /** docker stack accepts any text here, so this is not an error. */
+    private void dns(ValueReader reader) {
+        for (Located<String> server : reader.locatedTexts("dns")) {
+            if (!Naming.isServer(server.value())) {
+                diagnostics.add(Diagnostic.at(
+                                server.span(),
+                                Code.IGNORED_KEY,
+                                "this `dns` entry has no effect: it is not an IP address")
+                        .withLabel("use the address of the DNS server; names are not resolved here"));
+            }
         }
     }
 

@@ -27,7 +27,7 @@ public final class ContainerDetails {
         fields.object(
                 "DNSConfig",
                 new Fields()
-                        .texts("Nameservers", naming.servers())
+                        .texts("Nameservers", naming.validServers())
                         .texts("Search", naming.search())
                         .texts("Options", naming.options()));
         fields.text("StopSignal", spec.stopSignal());
@@ -129,7 +129,7 @@ public final class ContainerDetails {
                                 .text("Name", file.target())
                                 .text("UID", file.uid())
                                 .text("GID", file.gid())
-                                .number("Mode", file.mode()))
+                                .put("Mode", Value.of(file.mode())))
                 .text(kind + "ID", id)
                 .text(kind + "Name", file.name())
                 .text(

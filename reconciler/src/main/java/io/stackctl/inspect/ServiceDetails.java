@@ -6,10 +6,12 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.template.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Renders a service in Engine API format: its spec and its current status. */
 public final class ServiceDetails {
@@ -24,12 +26,17 @@ public final class ServiceDetails {
             Optional<ServiceSpec> previous,
             KnownObjects known,
             DefaultValues defaults) {
+        return of(service, spec, previous, known, addresses(service, known), defaults);
+    }
+
+    /** Maps network IDs to the service's virtual IPs in CIDR notation. */
+    public static SortedMap<String, String> addresses(Service service, KnownObjects known) {
         var addresses = new TreeMap<String, String>();
         service.addresses()
                 .forEach((id, address) -> known.network(id)
                         .flatMap(Network::subnet)
                         .ifPresent(subnet -> addresses.put(id.value(), address + "/" + subnet.prefix())));
-        return of(service, spec, previous, known, addresses, defaults);
+        return addresses;
     }
 
     /** {@code addresses} maps network IDs to the service's virtual IPs in CIDR notation. */
@@ -40,6 +47,16 @@ public final class ServiceDetails {
             KnownObjects known,
             SortedMap<String, String> addresses,
             DefaultValues defaults) {
+        return of(service, spec, previous, addresses, one -> SpecDetails.json(one, known, defaults));
+    }
+
+    /** {@code json} renders the current and the previous spec. */
+    public static Fields of(
+            Service service,
+            ServiceSpec spec,
+            Optional<ServiceSpec> previous,
+            SortedMap<String, String> addresses,
+            Function<ServiceSpec, Value> json) {
         var fields = new Fields()
                 .text("ID", service.id().value())
                 .object(
@@ -47,9 +64,9 @@ public final class ServiceDetails {
                         new Fields().number("Index", service.version().value()))
                 .text("CreatedAt", service.createdAt().toString())
                 .text("UpdatedAt", service.updatedAt().toString())
-                .object("Spec", SpecDetails.of(shown(service, spec), known, defaults))
+                .put("Spec", json.apply(shown(service, spec)))
                 .object("Endpoint", endpoint(service, spec, addresses));
-        previous.ifPresent(before -> fields.object("PreviousSpec", SpecDetails.of(before, known, defaults)));
+        previous.ifPresent(before -> fields.put("PreviousSpec", json.apply(before)));
         status(service).ifPresent(status -> fields.object("UpdateStatus", status));
         return fields;
     }

@@ -19,7 +19,7 @@ import java.util.Locale;
 public final class SpecDetails {
     private SpecDetails() {}
 
-    static Fields of(ServiceSpec spec, KnownObjects known, DefaultValues defaults) {
+    public static Value.Struct json(ServiceSpec spec, KnownObjects known, DefaultValues defaults) {
         var fields = new Fields()
                 .text("Name", spec.name())
                 .put("Labels", Value.of(spec.labels()))
@@ -27,7 +27,8 @@ public final class SpecDetails {
                 .object("Mode", mode(spec.mode()))
                 .object("EndpointSpec", endpoint(spec, spec.ports()));
         defaults.object(fields, "UpdateConfig", spec.update(), Defaults.ROLLOUT, SpecDetails::rollout);
-        return defaults.object(fields, "RollbackConfig", spec.rollback(), Defaults.ROLLOUT, SpecDetails::rollout);
+        return defaults.object(fields, "RollbackConfig", spec.rollback(), Defaults.ROLLOUT, SpecDetails::rollout)
+                .value();
     }
 
     static Fields template(ServiceSpec spec, KnownObjects known, DefaultValues defaults) {

@@ -74,6 +74,11 @@ public final class ServicePlans {
         var edit = ManualEdit.update(state, live, wanted, "update");
         edit.refusal().ifPresent(draft.refusals::add);
         new ServicePlanner(draft, references).compare(live, running, Images.withKnownPlatforms(wanted, running));
+        if (draft.changes.stream().noneMatch(Change.PutSpec.class::isInstance)
+                && !wanted.submitted().differences().equals(running.submitted().differences())) {
+            // The same spec, written differently: inspect must show it, but it is no new version and reruns no job.
+            draft.changes.add(new Change.PutSpec(live.spec(), running.withSubmitted(wanted.submitted())));
+        }
         return withRelease(checked(draft), edit, context);
     }
 

@@ -48,7 +48,8 @@ public final class StepwiseDeploy {
 
     /** Extends the changes of a call that creates or updates an object with the resulting changes to its stack. */
     public static List<Change> joined(ClusterState before, List<Change> changes, String name, PlanContext context) {
-        if (changes.isEmpty()) {
+        // A spec that is stored without its service only changes how it is written.
+        if (changes.stream().allMatch(Change.PutSpec.class::isInstance)) {
             return changes;
         }
         var stack = Owners.stack(before, name)

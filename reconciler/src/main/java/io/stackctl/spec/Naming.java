@@ -28,4 +28,22 @@ public record Naming(
         search = List.copyOf(search);
         options = List.copyOf(options);
     }
+
+    /** The DNS servers that are IP addresses. Other values have no effect, and Docker 29 clients cannot parse them. */
+    public List<String> validServers() {
+        return servers.stream().filter(Naming::isServer).toList();
+    }
+
+    /** Whether the text is an IP address in the strict sense: no leading zeros, and a zone only for IPv6. */
+    public static boolean isServer(String text) {
+        int zone = text.indexOf('%');
+        var address = zone < 0 || zone == text.length() - 1 ? text : text.substring(0, zone);
+        var last = address.substring(address.lastIndexOf(':') + 1);
+        boolean dotted = Ipv4Address.parse(last)
+                .filter(parsed -> parsed.toString().equals(last))
+                .isPresent();
+        return address.contains(":")
+                ? Ipv6Address.parse(address).isPresent() && (dotted || !last.contains("."))
+                : dotted && zone < 0;
+    }
 }

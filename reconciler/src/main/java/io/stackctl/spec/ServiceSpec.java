@@ -17,6 +17,7 @@ import java.util.function.Consumer;
  * @param preDeploy a command that runs once, in a container with the new spec, before a deploy that replaces tasks
  *     changes anything; empty for none
  * @param schedule when its tasks run; empty to run continuously or, for a job, once
+ * @param submitted how an Engine API client wrote the spec; ignored when specs are compared
  */
 public record ServiceSpec(
         String name,
@@ -35,7 +36,8 @@ public record ServiceSpec(
         Optional<Dependencies> dependencies,
         long forceUpdate,
         List<String> preDeploy,
-        Optional<Schedule> schedule) {
+        Optional<Schedule> schedule,
+        SubmittedForm submitted) {
     /** Other services of the stack, by short name, that should be up before this one. */
     public record Dependencies(SortedMap<String, Condition> on) {
         public Dependencies {
@@ -58,6 +60,46 @@ public record ServiceSpec(
         networks = List.copyOf(networks);
         ports = List.copyOf(ports);
         preDeploy = List.copyOf(preDeploy);
+    }
+
+    /** Creates a spec that did not come through the Engine API. */
+    public ServiceSpec(
+            String name,
+            SortedMap<String, String> labels,
+            ContainerSpec container,
+            Mode mode,
+            Resources resources,
+            Restart restart,
+            Rollout update,
+            Rollout rollback,
+            Placement placement,
+            List<NetworkAttachment> networks,
+            List<PortSpec> ports,
+            EndpointMode endpointMode,
+            Pace pace,
+            Optional<Dependencies> dependencies,
+            long forceUpdate,
+            List<String> preDeploy,
+            Optional<Schedule> schedule) {
+        this(
+                name,
+                labels,
+                container,
+                mode,
+                resources,
+                restart,
+                update,
+                rollback,
+                placement,
+                networks,
+                ports,
+                endpointMode,
+                pace,
+                dependencies,
+                forceUpdate,
+                preDeploy,
+                schedule,
+                SubmittedForm.NONE);
     }
 
     /** Creates a spec without a pre-deploy command or a schedule. */
@@ -159,6 +201,10 @@ public record ServiceSpec(
         return copy(copy -> copy.schedule = other);
     }
 
+    public ServiceSpec withSubmitted(SubmittedForm form) {
+        return copy(copy -> copy.submitted = form);
+    }
+
     private ServiceSpec copy(Consumer<Copy> change) {
         var copy = new Copy();
         change.accept(copy);
@@ -184,6 +230,7 @@ public record ServiceSpec(
         long forceUpdate = forceUpdate();
         List<String> preDeploy = preDeploy();
         Optional<Schedule> schedule = schedule();
+        SubmittedForm submitted = submitted();
 
         ServiceSpec build() {
             return new ServiceSpec(
@@ -203,7 +250,8 @@ public record ServiceSpec(
                     dependencies,
                     forceUpdate,
                     preDeploy,
-                    schedule);
+                    schedule,
+                    submitted);
         }
     }
 }

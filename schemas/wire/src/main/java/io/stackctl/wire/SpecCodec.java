@@ -8,6 +8,7 @@ import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.SubmittedForm;
 import io.stackctl.wire.proto.DependenciesMessage;
 import io.stackctl.wire.proto.DependencyConditionMessage;
 import io.stackctl.wire.proto.DependencyMessage;
@@ -78,7 +79,8 @@ public final class SpecCodec {
                 .setEndpointMode(ENDPOINT_MODE.toMessage(spec.endpointMode()))
                 .setPace(pace(spec.pace()))
                 .setForceUpdate(spec.forceUpdate())
-                .addAllPreDeploy(spec.preDeploy());
+                .addAllPreDeploy(spec.preDeploy())
+                .addAllSubmitted(Pairs.toMessages(spec.submitted().differences()));
         spec.networks().forEach(network -> message.addNetworks(NetworkSpecCodec.toMessage(network)));
         spec.ports().forEach(port -> message.addPorts(PortCodec.toMessage(port)));
         spec.schedule().ifPresent(schedule -> message.setSchedule(schedule(schedule)));
@@ -108,7 +110,10 @@ public final class SpecCodec {
                 Decoding.when(message.hasDependencies(), message.getDependencies(), SpecCodec::dependencies),
                 message.getForceUpdate(),
                 message.getPreDeployList(),
-                Decoding.when(message.hasSchedule(), message.getSchedule(), SpecCodec::schedule));
+                Decoding.when(message.hasSchedule(), message.getSchedule(), SpecCodec::schedule),
+                message.getSubmittedCount() == 0
+                        ? SubmittedForm.NONE
+                        : new SubmittedForm(Pairs.fromMessages(message.getSubmittedList())));
     }
 
     private static ScheduleMessage schedule(Schedule schedule) {

@@ -10,7 +10,20 @@ final class NamingFlags {
 
     static List<ListSetting> pairs() {
         return List.of(
-                texts("dns", "ADDRESS", "custom DNS servers", draft -> draft.container.naming.servers),
+                new ListSetting(
+                        "dns",
+                        "ADDRESS",
+                        "custom DNS servers",
+                        (draft, value) -> {
+                            if (!Naming.isServer(value)) {
+                                throw new FlagException("expected an IP address");
+                            }
+                            if (!draft.container.naming.servers.contains(value)) {
+                                draft.container.naming.servers.add(value);
+                            }
+                        },
+                        "ADDRESS",
+                        (draft, value) -> draft.container.naming.servers.remove(value)),
                 texts("dns-option", "OPTION", "DNS options", draft -> draft.container.naming.options),
                 texts("dns-search", "DOMAIN", "custom DNS search domains", draft -> draft.container.naming.search),
                 new ListSetting(

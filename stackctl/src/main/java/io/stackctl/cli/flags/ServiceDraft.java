@@ -111,6 +111,7 @@ final class ServiceDraft {
                 before.dependencies(),
                 forceUpdate,
                 before.preDeploy(),
-                before.schedule());
+                before.schedule(),
+                before.submitted());
     }
 }

@@ -4,6 +4,7 @@ import io.stackctl.cli.client.ServiceState;
 import io.stackctl.inspect.DefaultValues;
 import io.stackctl.inspect.KnownObjects;
 import io.stackctl.template.Value;
+import io.stackctl.wire.engine.SubmittedJson;
 
 /** The output of {@code service inspect}. */
 public final class ServiceDetails {
@@ -14,9 +15,8 @@ public final class ServiceDetails {
                         state.service(),
                         state.spec(),
                         state.previous(),
-                        KnownObjects.NONE,
                         state.addresses(),
-                        DefaultValues.SHOWN)
+                        spec -> SubmittedJson.of(spec, KnownObjects.NONE, DefaultValues.SHOWN))
                 .value());
     }
 }

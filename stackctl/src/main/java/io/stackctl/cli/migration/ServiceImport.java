@@ -45,8 +45,9 @@ final class ServiceImport {
                 // The platforms come from the image and are looked up again.
                 placement.remove("Platforms");
             }
-            var spec =
-                    new SpecReader(NewService.of(name, "none"), known()).read(new RequestObject("ServiceSpec", json));
+            var request = new RequestObject("ServiceSpec", json);
+            var spec = new SpecReader(NewService.of(name, "none"), known()).read(request);
+            request.warnings().forEach(warning -> notes.add("service " + name + ": " + warning));
             if (spec.mode() instanceof Mode.ReplicatedJob || spec.mode() instanceof Mode.GlobalJob) {
                 notes.add("service " + name + " is a job and will run again in this cluster");
             }

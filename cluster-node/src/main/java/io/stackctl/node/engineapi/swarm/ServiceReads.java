@@ -17,6 +17,7 @@ import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Value;
+import io.stackctl.wire.engine.SubmittedJson;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +79,12 @@ final class ServiceReads {
     Fields of(Service service, DefaultValues defaults) {
         var spec = state.spec(service);
         var previous = previous(service);
-        var fields = ServiceDetails.of(service, spec, previous, known, defaults);
+        var fields = ServiceDetails.of(
+                service,
+                spec,
+                previous,
+                ServiceDetails.addresses(service, known),
+                one -> SubmittedJson.of(one, known, defaults));
         if (service.progress() instanceof Progress.Settled && !rolledOut(spec, previous)) {
             fields.without("UpdateStatus");
         }

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Stack;
 import io.stackctl.inspect.Fields;
+import io.stackctl.inspect.StateObjects;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
@@ -17,9 +18,11 @@ import io.stackctl.template.Value;
 import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
 import io.stackctl.wire.engine.SpecReader;
+import io.stackctl.wire.engine.SubmittedJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Creates, updates and removes services. */
 final class ServiceWrites implements SwarmEndpoints.Group {
@@ -50,19 +53,27 @@ final class ServiceWrites implements SwarmEndpoints.Group {
     }
 
     private ApiResponse create(ApiRequest request) throws ApiException, InterruptedException {
-        var body = Bodies.read(request);
+        var body = new RequestObject("ServiceSpec", Bodies.read(request));
         var state = cluster.state();
         var name = "service-" + UUID.randomUUID().toString().substring(0, 8);
-        var spec = read(new RequestObject("ServiceSpec", body), NewService.of(name, "none"), state);
+        var spec = read(body, NewService.of(name, "none"), state);
         var id = changes.createService(spec, login(request), StackLabel.of(spec.labels()));
+        return response(201, new Fields().text("ID", id), body.warnings());
+    }
+
+    private static ApiResponse response(int status, Fields fields, List<String> warnings) {
         return Bodies.of(
-                201,
-                new Fields().text("ID", id).put("Warnings", Value.nothing()).value());
+                status,
+                fields.put("Warnings", warnings.isEmpty() ? Value.nothing() : Value.of(warnings))
+                        .value());
     }
 
     private static ServiceSpec read(RequestObject body, ServiceSpec before, ClusterState state) throws ApiException {
         try {
-            return new SpecReader(before, new StateNames(state)).read(body);
+            var spec = new SpecReader(before, new StateNames(state)).read(body);
+            return state.settings().format() < SubmittedJson.FORMAT
+                    ? spec
+                    : spec.withSubmitted(SubmittedJson.form(body, spec, new StateObjects(state)));
         } catch (SpecException wrong) {
             throw ApiException.of(wrong);
         }
@@ -105,13 +116,11 @@ final class ServiceWrites implements SwarmEndpoints.Group {
             var all =
                     changes.updateService(service.id().value(), version, wanted, !staysStopped, login(request), stack);
             // The calls of docker stack deploy form their own release and never join an existing release.
-            warnings = stack.isEmpty() ? all : List.of();
+            warnings = stack.isEmpty()
+                    ? Stream.concat(given.warnings().stream(), all.stream()).toList()
+                    : given.warnings();
         }
-        return Bodies.of(
-                200,
-                new Fields()
-                        .put("Warnings", warnings.isEmpty() ? Value.nothing() : Value.of(warnings))
-                        .value());
+        return response(200, new Fields(), warnings);
     }
 
     /**

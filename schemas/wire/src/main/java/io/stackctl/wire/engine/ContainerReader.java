@@ -8,6 +8,8 @@ import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.Naming;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SubmittedForm;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,10 +20,12 @@ import java.util.function.Function;
 /** Reads the container spec of a service. */
 final class ContainerReader {
     private final ContainerSpec before;
+    private final SubmittedForm submitted;
     private final KnownNames known;
 
-    ContainerReader(ContainerSpec before, KnownNames known) {
-        this.before = before;
+    ContainerReader(ServiceSpec before, KnownNames known) {
+        this.before = before.container();
+        this.submitted = before.submitted();
         this.known = known;
     }
 
@@ -42,7 +46,7 @@ final class ContainerReader {
                 container.has("Healthcheck") ? Optional.of(health(container.part("Healthcheck"))) : Optional.empty(),
                 container.given("StopSignal"),
                 container.time("StopGracePeriod").orElse(Defaults.STOP_GRACE),
-                PrivilegeReader.read(container, before.privileges()),
+                PrivilegeReader.read(container, before.privileges(), submitted),
                 before.access(),
                 logs(task),
                 before.pull());
@@ -52,7 +56,9 @@ final class ContainerReader {
         return new Command(
                 container.texts("Command"),
                 container.texts("Args"),
-                container.texts("Env").stream().sorted().toList(),
+                container.texts("Env").stream()
+                        .sorted(Comparator.comparing(ContainerReader::variable))
+                        .toList(),
                 container.given("Dir"),
                 container.given("User"),
                 container.texts("Groups"),
@@ -61,10 +67,30 @@ final class ContainerReader {
                 container.has("Init") ? Optional.of(container.flag("Init")) : Optional.empty());
     }
 
+    /** The sort key of an environment entry. Entries of one variable keep their order, because the last one wins. */
+    private static String variable(String entry) {
+        int equals = entry.indexOf('=');
+        return equals < 0 ? entry : entry.substring(0, equals + 1);
+    }
+
+    private List<String> servers(RequestObject dns) throws SpecException {
+        var servers = dns.texts("Nameservers");
+        for (var server : servers) {
+            if (!Naming.isServer(server)) {
+                throw new SpecException("DNSConfig: invalid nameserver \"" + server + "\": must be an IP address");
+            }
+        }
+        // Inspect omits the invalid servers of a compose file. Sending the rest back must not replace tasks.
+        return servers.equals(before.naming().validServers()) ? before.naming().servers() : servers;
+    }
+
     private Naming naming(RequestObject container) throws SpecException {
         var hosts = new ArrayList<Naming.Host>();
         for (var line : container.texts("Hosts")) {
             var words = line.strip().split("\\s+", -1);
+            if (words.length < 2) {
+                container.warn("Hosts", "has an entry that was ignored: use the form \"ADDRESS NAME\"");
+            }
             for (int i = 1; i < words.length; i++) {
                 hosts.add(new Naming.Host(words[i], words[0]));
             }
@@ -74,7 +100,7 @@ final class ContainerReader {
                 container.given("Hostname"),
                 before.naming().domain(),
                 hosts,
-                dns.texts("Nameservers"),
+                servers(dns),
                 dns.texts("Search"),
                 dns.texts("Options"));
     }

@@ -21,6 +21,8 @@ final class MountReader {
         var target = mount.text("Target");
         boolean readOnly = mount.flag("ReadOnly");
         var type = mount.text("Type");
+        // Like Docker on Linux, the cluster only returns the consistency.
+        var _ = mount.text("Consistency");
         return switch (type) {
             case "bind" -> {
                 var options = mount.part("BindOptions");

@@ -1,6 +1,7 @@
 package io.stackctl.wire.engine;
 
 import io.stackctl.spec.Privileges;
+import io.stackctl.spec.SubmittedForm;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,16 +12,23 @@ import java.util.Optional;
 final class PrivilegeReader {
     private static final String NO_NEW = "no-new-privileges:true";
 
+    private static final int LARGEST_SCORE = 1000;
+
     private PrivilegeReader() {}
 
     /** {@code before} supplies the options that the Docker Engine API cannot express. */
-    static Privileges read(RequestObject container, Privileges before) throws SpecException {
+    static Privileges read(RequestObject container, Privileges before, SubmittedForm submitted) throws SpecException {
+        readOnly(container, "Privileged", container.flag("Privileged") == before.privileged());
+        readOnly(container, "SecurityOpt", container.texts("SecurityOpt").equals(before.securityOptions()));
         var ulimits = new ArrayList<Privileges.Ulimit>();
         for (var limit : container.parts("Ulimits")) {
             ulimits.add(new Privileges.Ulimit(limit.text("Name"), limit.number("Soft"), limit.number("Hard")));
         }
         ulimits.sort(Comparator.comparing(Privileges.Ulimit::name));
         long score = container.number("OomScoreAdj");
+        if (score < -LARGEST_SCORE || score > LARGEST_SCORE) {
+            throw new SpecException("ContainerSpec: invalid OomScoreAdj " + score + ": must be between -1000 and 1000");
+        }
         return new Privileges(
                 capabilities(container.texts("CapabilityAdd")),
                 capabilities(container.texts("CapabilityDrop")),
@@ -28,9 +36,17 @@ final class PrivilegeReader {
                 ulimits,
                 container.flag("ReadOnly"),
                 before.privileged(),
-                options(container.part("Privileges"), before.securityOptions()),
+                options(container.part("Privileges"), before.securityOptions(), submitted),
                 score == 0 ? Optional.empty() : Optional.of((int) score),
                 container.given("Isolation").filter(isolation -> !isolation.equals("default")));
+    }
+
+    /** Inspect shows these fields, which Docker does not have, so clients may send them back unchanged. */
+    private static void readOnly(RequestObject container, String name, boolean unchanged) {
+        container.discard(name);
+        if (container.has(name) && !unchanged) {
+            container.warn(name, "was ignored: it can be set only in a compose file");
+        }
     }
 
     private static List<String> capabilities(List<String> names) {
@@ -42,7 +58,8 @@ final class PrivilegeReader {
                 .toList();
     }
 
-    private static List<String> options(RequestObject privileges, List<String> before) throws SpecException {
+    private static List<String> options(RequestObject privileges, List<String> before, SubmittedForm submitted)
+            throws SpecException {
         for (var name : List.of("CredentialSpec", "SELinuxContext", "Seccomp", "AppArmor")) {
             if (privileges.part(name).says()) {
                 throw new SpecException(
@@ -54,6 +71,11 @@ final class PrivilegeReader {
         boolean wanted = privileges.flag("NoNewPrivileges");
         if (wanted && !options.contains(NO_NEW)) {
             options.add(NO_NEW);
+        } else if (!wanted && SubmittedJson.setsNoNewPrivileges(submitted)) {
+            options.remove(NO_NEW);
+        } else if (!wanted && options.contains(NO_NEW) && privileges.has("NoNewPrivileges")) {
+            privileges.discard("NoNewPrivileges");
+            privileges.warn("NoNewPrivileges", "was ignored: the service's security_opt enables it");
         }
         return options;
     }

@@ -1,65 +1,96 @@
 package io.stackctl.wire.engine;
 
+import io.stackctl.template.Value;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
- * A JSON object in a request. Absent and null fields are equivalent; a value of the wrong type is rejected with its
- * path.
+ * A JSON object in a request. As in Docker, field names are case-insensitive and the last duplicate wins. Absent and
+ * null fields are equivalent; a value of the wrong type is rejected with its path. The object tracks which fields were
+ * read, so that no field is dropped without a warning.
  */
 public final class RequestObject {
+    private static final int MOST_WARNINGS = 20;
+    private static final int LONGEST_NAME = 64;
+
     private final String place;
-    private final JsonNode json;
+    private final SortedMap<String, JsonNode> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<String> handled = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Value> values = new LinkedHashMap<>();
+    private final Map<String, RequestObject> objects = new LinkedHashMap<>();
+    private final Map<String, List<RequestObject>> lists = new LinkedHashMap<>();
+    private final List<String> warnings = new ArrayList<>();
 
     /** {@code place} is the object's path for error messages, such as {@code ServiceSpec}. */
     public RequestObject(String place, JsonNode json) {
         this.place = place;
-        this.json = FieldNames.capitalized(json);
+        for (var field : json.properties()) {
+            if (!field.getValue().isNull()) {
+                fields.put(field.getKey(), field.getValue());
+            }
+        }
     }
 
     /** Returns whether the field is present and not null. An empty object counts as present. */
     public boolean has(String name) {
-        return !json.path(name).isMissingNode() && !json.path(name).isNull();
+        return fields.containsKey(name);
     }
 
     public boolean isEmpty() {
-        return json.isEmpty();
+        return fields.isEmpty();
     }
 
     /** Returns whether any field has a non-empty value. Some clients send every field, set or not. */
     public boolean says() {
-        for (var field : json.properties()) {
-            var value = field.getValue();
-            boolean empty = value.isContainer()
-                    ? !new RequestObject(place, value).says()
-                    : value.asString("").isEmpty();
-            if (!empty && !value.isNull() && !(value.isBoolean() && !value.booleanValue())) {
-                return true;
-            }
-        }
-        return false;
+        return fields.values().stream().anyMatch(RequestObject::says);
     }
 
-    private SpecException wrong(String name, String type) {
-        var value = json.path(name);
-        var found = value.isNumber()
-                ? "number " + value
-                : value.getNodeType().name().toLowerCase(Locale.ROOT);
-        return new SpecException("invalid JSON: json: cannot unmarshal " + found + " into Go struct field " + place
-                + "." + name + " of type " + type);
+    /** Zero counts as a value: a swap limit of 0 disables swap. */
+    private static boolean says(JsonNode value) {
+        if (value.isContainer()) {
+            return value.valueStream().anyMatch(RequestObject::says);
+        }
+        return value.isBoolean()
+                ? value.booleanValue()
+                : !value.isNull() && !value.asString("").isEmpty();
+    }
+
+    private JsonNode field(String name, String type, Predicate<JsonNode> fits) throws SpecException {
+        var value = fields.getOrDefault(name, MissingNode.getInstance());
+        if (has(name) && !fits.test(value)) {
+            var found = value.isNumber()
+                    ? "number " + value
+                    : value.getNodeType().name().toLowerCase(Locale.ROOT);
+            throw new SpecException("invalid JSON: json: cannot unmarshal " + found + " into Go struct field " + place
+                    + "." + name + " of type " + type);
+        }
+        handled.add(name);
+        return value;
+    }
+
+    private void accept(String name, Value value) {
+        if (has(name)) {
+            values.put(name, value);
+        }
     }
 
     public String text(String name) throws SpecException {
-        if (has(name) && !json.path(name).isString()) {
-            throw wrong(name, "string");
-        }
-        return has(name) ? json.path(name).stringValue() : "";
+        var text = field(name, "string", JsonNode::isString).stringValue("");
+        accept(name, Value.of(text));
+        return text;
     }
 
     /** Returns empty if the field is absent or an empty string. */
@@ -68,38 +99,32 @@ public final class RequestObject {
     }
 
     public boolean flag(String name) throws SpecException {
-        if (has(name) && !json.path(name).isBoolean()) {
-            throw wrong(name, "bool");
-        }
-        return has(name) && json.path(name).booleanValue();
+        boolean set = field(name, "bool", JsonNode::isBoolean).booleanValue(false);
+        accept(name, Value.of(set));
+        return set;
     }
 
     /** Returns 0 if the field is absent. */
     public long number(String name) throws SpecException {
-        var value = json.path(name);
-        if (has(name) && !(value.canConvertToExactIntegral() && value.canConvertToLong())) {
-            throw wrong(name, "int64");
-        }
-        return has(name) ? value.longValue() : 0;
+        var value = field(name, "int64", json -> json.canConvertToExactIntegral() && json.canConvertToLong());
+        long number = has(name) ? value.longValue() : 0;
+        accept(name, Value.of(number));
+        return number;
     }
 
     /** Reads a non-negative integer. */
     public int count(String name) throws SpecException {
         long number = number(name);
-        if (number < 0 || number > Integer.MAX_VALUE) {
-            throw wrong(name, "uint64");
-        }
+        var _ = field(name, "uint64", _ -> number >= 0 && number <= Integer.MAX_VALUE);
         return (int) number;
     }
 
     public double ratio(String name) throws SpecException {
-        if (has(name) && !json.path(name).isNumber()) {
-            throw wrong(name, "float32");
-        }
+        var value = field(name, "float32", JsonNode::isNumber);
         // Clients use single precision, so 0.2 must be read as 0.2, not as its widened double value.
-        return has(name)
-                ? Double.parseDouble(Float.toString((float) json.path(name).doubleValue()))
-                : 0;
+        double ratio = has(name) ? Double.parseDouble(Float.toString((float) value.doubleValue())) : 0;
+        accept(name, new Value.Decimal(ratio));
+        return ratio;
     }
 
     /** Reads a duration in nanoseconds, or returns empty if the field is absent. */
@@ -112,52 +137,83 @@ public final class RequestObject {
     }
 
     public List<String> texts(String name) throws SpecException {
-        var texts = new ArrayList<String>();
-        if (has(name) && !json.path(name).isArray()) {
-            throw wrong(name, "[]string");
-        }
-        for (var text : json.path(name)) {
-            if (!text.isString()) {
-                throw wrong(name, "[]string");
-            }
-            texts.add(text.stringValue());
-        }
+        var texts = field(
+                        name,
+                        "[]string",
+                        json -> json.isArray() && json.valueStream().allMatch(JsonNode::isString))
+                .valueStream()
+                .map(JsonNode::stringValue)
+                .toList();
+        accept(name, Value.of(texts));
         return texts;
     }
 
     public SortedMap<String, String> pairs(String name) throws SpecException {
         var pairs = new TreeMap<String, String>();
-        if (has(name) && !json.path(name).isObject()) {
-            throw wrong(name, "map[string]string");
-        }
-        for (var pair : json.path(name).properties()) {
-            if (!pair.getValue().isString()) {
-                throw wrong(name, "map[string]string");
-            }
-            pairs.put(pair.getKey(), pair.getValue().stringValue());
-        }
+        field(
+                        name,
+                        "map[string]string",
+                        json -> json.isObject() && json.valueStream().allMatch(JsonNode::isString))
+                .forEachEntry((key, value) -> pairs.put(key, value.stringValue()));
+        accept(name, Value.of(pairs));
         return pairs;
     }
 
     /** Returns an empty object if the field is absent. */
     public RequestObject part(String name) throws SpecException {
-        if (has(name) && !json.path(name).isObject()) {
-            throw wrong(name, "object");
-        }
-        return new RequestObject(place + "." + name, json.path(name));
+        var json = field(name, "object", JsonNode::isObject);
+        return objects.computeIfAbsent(name, _ -> new RequestObject(place + "." + name, json));
     }
 
     public List<RequestObject> parts(String name) throws SpecException {
-        var parts = new ArrayList<RequestObject>();
-        if (has(name) && !json.path(name).isArray()) {
-            throw wrong(name, "array");
-        }
-        for (var part : json.path(name)) {
-            if (!part.isObject()) {
-                throw wrong(name, "array");
-            }
-            parts.add(new RequestObject(place + "." + name, part));
-        }
-        return parts;
+        var items = field(
+                name, "array", json -> json.isArray() && json.valueStream().allMatch(JsonNode::isObject));
+        return lists.computeIfAbsent(
+                name,
+                _ -> items.valueStream()
+                        .map(item -> new RequestObject(place + "." + name, item))
+                        .toList());
+    }
+
+    /** Excludes a field that was read from {@link #accepted}. */
+    void discard(String name) {
+        values.remove(name);
+    }
+
+    /** Adds a warning that starts with the field's path. {@code what} must not quote values, which may be secret. */
+    void warn(String name, String what) {
+        warnings.add(place + "." + name + " " + what);
+    }
+
+    /** Returns a warning for each field that has a value but was not read. Call it after reading the request. */
+    public List<String> warnings() {
+        var all = allWarnings().distinct().limit(MOST_WARNINGS + 1L).toList();
+        return all.size() <= MOST_WARNINGS
+                ? all
+                : Stream.concat(all.stream().limit(MOST_WARNINGS), Stream.of("further fields were ignored"))
+                        .toList();
+    }
+
+    private Stream<String> allWarnings() {
+        var unread = fields.entrySet().stream()
+                .filter(field -> !handled.contains(field.getKey()) && says(field.getValue()))
+                .map(Map.Entry::getKey)
+                .map(name -> place + "." + name.substring(0, Math.min(name.length(), LONGEST_NAME))
+                        + " is not supported and was ignored");
+        var parts =
+                Stream.concat(objects.values().stream(), lists.values().stream().flatMap(List::stream));
+        return Stream.concat(Stream.concat(warnings.stream(), unread), parts.flatMap(RequestObject::allWarnings));
+    }
+
+    /** The fields that were sent and read, under their documented names. */
+    Value.Struct accepted() {
+        var accepted = new LinkedHashMap<>(values);
+        objects.forEach((name, part) -> accepted.put(name, part.accepted()));
+        lists.forEach((name, parts) -> accepted.put(
+                name,
+                new Value.Items(
+                        parts.stream().<Value>map(RequestObject::accepted).toList())));
+        accepted.keySet().removeIf(name -> !has(name));
+        return new Value.Struct(accepted);
     }
 }

@@ -12,6 +12,7 @@ import io.stackctl.spec.Resources;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SubmittedForm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,21 +52,22 @@ public final class SpecReader {
         return new ServiceSpec(
                 spec.text("Name").isEmpty() ? before.name() : spec.text("Name"),
                 spec.pairs("Labels"),
-                new ContainerReader(before.container(), known).read(task),
+                new ContainerReader(before, known).read(task),
                 mode(spec.part("Mode")),
                 resources(task.part("Resources")),
                 restart(task.part("RestartPolicy")),
                 rollout(spec, "UpdateConfig"),
                 rollout(spec, "RollbackConfig"),
                 placement(task.part("Placement")),
-                networks(task.has("Networks") ? task.parts("Networks") : spec.parts("Networks")),
+                networks(spec, task),
                 ports(endpoint.parts("Ports"), mode),
                 mode,
                 before.pace(),
                 before.dependencies(),
                 task.number("ForceUpdate"),
                 before.preDeploy(),
-                before.schedule());
+                before.schedule(),
+                SubmittedForm.NONE);
     }
 
     private static Mode mode(RequestObject mode) throws SpecException {
@@ -76,6 +78,7 @@ public final class SpecReader {
                     new Mode.Replicated(replicated.has("Replicas") ? replicated.count("Replicas") : Defaults.REPLICAS));
         }
         if (mode.has("Global")) {
+            var _ = mode.part("Global");
             kinds.add(new Mode.Global());
         }
         if (mode.has("ReplicatedJob")) {
@@ -85,6 +88,7 @@ public final class SpecReader {
                     concurrent, job.has("TotalCompletions") ? job.count("TotalCompletions") : concurrent));
         }
         if (mode.has("GlobalJob")) {
+            var _ = mode.part("GlobalJob");
             kinds.add(new Mode.GlobalJob());
         }
         if (kinds.size() > 1) {
@@ -105,8 +109,11 @@ public final class SpecReader {
         var generic = new TreeMap<String, Long>();
         for (var resource : reservations.parts("GenericResources")) {
             var counted = resource.part("DiscreteResourceSpec");
-            var named = resource.part("NamedResourceSpec");
             if (counted.isEmpty()) {
+                var named = resource.part("NamedResourceSpec");
+                if (named.given("Value").isPresent()) {
+                    named.warn("Value", "was ignored: any one resource of that kind is reserved");
+                }
                 generic.merge(named.text("Kind"), 1L, Long::sum);
             } else {
                 generic.merge(counted.text("Kind"), counted.number("Value"), Long::sum);
@@ -178,7 +185,16 @@ public final class SpecReader {
                 before.placement().imagePlatforms());
     }
 
-    private List<NetworkAttachment> networks(List<RequestObject> networks) throws SpecException {
+    private List<NetworkAttachment> networks(RequestObject spec, RequestObject task) throws SpecException {
+        var current = attachments(task.parts("Networks"));
+        var deprecated = attachments(spec.parts("Networks"));
+        if (!current.isEmpty() && !deprecated.isEmpty() && !current.equals(deprecated)) {
+            spec.warn("Networks", "was ignored because TaskTemplate.Networks is set");
+        }
+        return current.isEmpty() ? deprecated : current;
+    }
+
+    private List<NetworkAttachment> attachments(List<RequestObject> networks) throws SpecException {
         var attachments = new TreeMap<String, NetworkAttachment>();
         for (var network : networks) {
             var name = known.network(network.text("Target"));
@@ -207,6 +223,8 @@ public final class SpecReader {
     }
 
     private PortSpec port(RequestObject port, PortSpec.PublishMode mode) throws SpecException {
+        // Like Docker, the cluster only returns the name.
+        var _ = port.text("Name");
         int target = port.count("TargetPort");
         int published = port.count("PublishedPort");
         if (target < 1 || target > 65_535 || published > 65_535) {

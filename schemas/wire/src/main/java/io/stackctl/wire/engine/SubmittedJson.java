@@ -1,0 +1,235 @@
+package io.stackctl.wire.engine;
+
+import io.stackctl.inspect.DefaultValues;
+import io.stackctl.inspect.KnownObjects;
+import io.stackctl.inspect.SpecDetails;
+import io.stackctl.spec.Defaults;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.SubmittedForm;
+import io.stackctl.template.Json;
+import io.stackctl.template.Value;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Makes inspect return a service spec as its client sent it, because Ansible and Terraform compare the two.
+ *
+ * <p>Only the differences from the normalized spec are stored. Each is a JSON array: a digest of the normalized value,
+ * then the value that was sent, if any. A difference applies only while the digest matches, so later changes that do
+ * not come through the Engine API are never hidden.
+ */
+public final class SubmittedJson {
+    /** The Raft log format that stores a {@link SubmittedForm}. */
+    public static final int FORMAT = 6;
+
+    private static final int DIGEST_LENGTH = 16;
+    private static final String PRIVILEGES = "/TaskTemplate/ContainerSpec/Privileges";
+
+    /** Docker normalizes the mode too, and the deprecated top-level networks are returned in the task template. */
+    private static final Set<String> NORMALIZED = Set.of("/Mode", "/Networks");
+
+    /** The fields that Docker returns even when they are zero, as {@code parent.field}. */
+    private static final Set<String> ZERO_RETURNED =
+            Set.of("RestartPolicy.Window", "Ulimits.Soft", "Ulimits.Hard", "File.Mode", "Privileges.NoNewPrivileges");
+
+    /** Docker fills in the defaults of other scalars, but not of these, nor of objects. */
+    private static final Set<String> OPTIONAL_SCALARS = Set.of("StopGracePeriod", "Delay", "Monitor");
+
+    /** The objects that {@code insertDefaults} does not add. */
+    private static final Set<String> NEVER_INSERTED = Set.of("Limits", "Reservations", "EndpointSpec");
+
+    private static final Set<String> DICTIONARIES = Set.of("Labels", "Options", "DriverOpts");
+
+    private SubmittedJson() {}
+
+    /** Returns how {@code request}, which was read as {@code spec}, differs from the normalized JSON of that spec. */
+    public static SubmittedForm form(RequestObject request, ServiceSpec spec, KnownObjects known) {
+        var differences = new TreeMap<String, String>();
+        // Marks the spec as submitted even if it has no differences: its defaults were sent, and must be returned.
+        differences.put("", "[]");
+        compare(
+                "",
+                completed("", request.accepted(), known),
+                SpecDetails.json(spec, known, DefaultValues.SHOWN),
+                differences);
+        return new SubmittedForm(differences);
+    }
+
+    /** Renders a spec as it was sent, or normalized if it did not come through the Engine API. */
+    public static Value.Struct of(ServiceSpec spec, KnownObjects known, DefaultValues defaults) {
+        var differences = spec.submitted().differences();
+        return differences.isEmpty()
+                ? SpecDetails.json(spec, known, defaults)
+                : restored("", SpecDetails.json(spec, known, DefaultValues.SHOWN), differences, defaults);
+    }
+
+    /** Whether the request set {@code NoNewPrivileges}, which the spec stores among its security options. */
+    static boolean setsNoNewPrivileges(SubmittedForm form) {
+        var difference = form.differences().get(PRIVILEGES);
+        return difference != null
+                && JsonMapper.shared()
+                        .readTree(difference)
+                        .at("/1/NoNewPrivileges")
+                        .asBoolean(false);
+    }
+
+    /** Omits and adds the fields that Docker omits and adds when it stores a spec. */
+    private static Value.Struct completed(String name, Value.Struct sent, KnownObjects known) {
+        var fields = new LinkedHashMap<String, Value>();
+        sent.fields().forEach((field, value) -> {
+            if (value instanceof Value.Struct object) {
+                fields.put(field, completed(field, object, known));
+            } else if (value instanceof Value.Items(var items) && !items.isEmpty()) {
+                fields.put(
+                        field,
+                        new Value.Items(items.stream()
+                                .map(item ->
+                                        item instanceof Value.Struct object ? completed(field, object, known) : item)
+                                .toList()));
+            } else if (value.truth() || ZERO_RETURNED.contains(name + "." + field)) {
+                fields.put(field, value);
+            }
+        });
+        switch (name) {
+            case "Ports" -> {
+                fields.putIfAbsent("Protocol", Value.of(Defaults.PROTOCOL.text()));
+                fields.putIfAbsent("PublishMode", Value.of(SpecDetails.word(Defaults.PUBLISH_MODE)));
+            }
+            case "File" -> {
+                fields.putIfAbsent("UID", Value.of(Defaults.FILE_OWNER));
+                fields.putIfAbsent("GID", Value.of(Defaults.FILE_OWNER));
+                fields.putIfAbsent("Mode", Value.of(Defaults.FILE_MODE));
+            }
+            case "Mounts" -> fields.putIfAbsent("Type", Value.of("volume"));
+            case "Networks" ->
+                fields.computeIfPresent(
+                        "Target",
+                        (_, target) -> known.network(target.text())
+                                .map(network -> Value.of(network.id().value()))
+                                .orElse(target));
+            default -> {}
+        }
+        return new Value.Struct(fields);
+    }
+
+    private static void compare(
+            String parent, Value.Struct sent, Value.Struct normal, Map<String, String> differences) {
+        normal.fields().forEach((name, value) -> {
+            boolean optional = value instanceof Value.Struct || (OPTIONAL_SCALARS.contains(name) && value.truth());
+            if (optional && !sent.fields().containsKey(name) && !NORMALIZED.contains(parent + "/" + name)) {
+                differences.put(parent + "/" + name, Json.compact(Value.of(List.of(digest(value)))));
+            }
+        });
+        sent.fields().forEach((name, value) -> {
+            var path = parent + "/" + name;
+            var stored = normal.fields().get(name);
+            if (value.equals(stored) || NORMALIZED.contains(path)) {
+                return;
+            }
+            if (value instanceof Value.Struct object && stored instanceof Value.Struct other) {
+                compare(path, object, other, differences);
+                return;
+            }
+            var kept = value instanceof Value.Items(var items) && stored instanceof Value.Items(var others)
+                    ? indexed(items, others)
+                    : value;
+            differences.put(path, Json.compact(new Value.Items(List.of(Value.of(digest(stored)), kept))));
+        });
+    }
+
+    /**
+     * Replaces each item that the normalized list also has with its index there. A reordered environment is then not
+     * stored twice, and a variable that is removed later leaves no copy behind.
+     */
+    private static Value indexed(List<Value> sent, List<Value> normal) {
+        var indexes = new HashMap<Value, Value>();
+        for (int i = 0; i < normal.size(); i++) {
+            indexes.put(normal.get(i), Value.of(i));
+            if (normal.get(i) instanceof Value.Struct(var fields, var _) && fields.containsKey("HostIP")) {
+                // Docker's clients do not know this field, and the port keeps it.
+                var port = new LinkedHashMap<>(fields);
+                port.remove("HostIP");
+                indexes.putIfAbsent(new Value.Struct(port), Value.of(i));
+            }
+        }
+        return new Value.Items(
+                sent.stream().map(item -> indexes.getOrDefault(item, item)).toList());
+    }
+
+    private static Value.Struct restored(
+            String parent, Value.Struct normal, SortedMap<String, String> differences, DefaultValues defaults) {
+        // The character after '/' is '0', so this is everything below the parent.
+        var below = differences.subMap(parent + "/", parent + "0");
+        if (below.isEmpty()) {
+            return normal;
+        }
+        var fields = new LinkedHashMap<>(normal.fields());
+        fields.replaceAll((name, value) -> value instanceof Value.Struct object
+                ? restored(parent + "/" + name, object, differences, defaults)
+                : value);
+        below.forEach((path, text) -> {
+            var name = path.substring(parent.length() + 1);
+            var stored = normal.fields().get(name);
+            if (name.contains("/")) {
+                return;
+            }
+            var difference = JsonMapper.shared().readTree(text);
+            if (!difference.path(0).asString("").equals(digest(stored))) {
+                return;
+            }
+            if (difference.has(1)) {
+                fields.put(
+                        name,
+                        value(name, difference.path(1), stored instanceof Value.Items(var items) ? items : List.of()));
+            } else if (defaults == DefaultValues.LEFT_OUT || NEVER_INSERTED.contains(name)) {
+                fields.remove(name);
+            } else if (name.equals("Resources")) {
+                fields.put(name, new Value.Struct(new LinkedHashMap<>()));
+            }
+        });
+        return new Value.Struct(fields);
+    }
+
+    /** The numbers in a list are indexes into {@code normal}. */
+    private static Value value(String name, JsonNode json, List<Value> normal) {
+        if (json.isArray()) {
+            return new Value.Items(json.valueStream()
+                    .map(item -> item.isInt() ? normal.get(item.intValue()) : value("", item, List.of()))
+                    .toList());
+        }
+        if (json.isObject()) {
+            var fields = new LinkedHashMap<String, Value>();
+            json.forEachEntry((field, value) -> fields.put(field, value(field, value, List.of())));
+            return DICTIONARIES.contains(name) ? new Value.Dictionary(fields) : new Value.Struct(fields);
+        }
+        if (json.isNumber()) {
+            return json.isIntegralNumber() ? Value.of(json.longValue()) : new Value.Decimal(json.doubleValue());
+        }
+        return json.isBoolean() ? Value.of(json.booleanValue()) : Value.of(json.asString(""));
+    }
+
+    private static String digest(@Nullable Value value) {
+        if (value == null) {
+            return "";
+        }
+        try {
+            var hash = MessageDigest.getInstance("SHA-256")
+                    .digest(Json.compact(value).getBytes(StandardCharsets.UTF_8));
+            return Base64.getUrlEncoder().encodeToString(hash).substring(0, DIGEST_LENGTH);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}
