@@ -90,7 +90,7 @@ final class ManualEdit {
                     changes.addAll(ReleaseCancellation.failed(
                             without, "service " + live.name() + " was removed", context.now(), context.ids()));
                 }
-                case APPLY, OVERLAY -> {}
+                case APPLY, RESIZE -> {}
                 case BEGIN, SUPERSEDE, UNDO, RESTORE, REFUSE ->
                     throw new IllegalStateException(transition() + " for " + operation);
             }

@@ -45,7 +45,7 @@ public final class StackRollback {
                     case CANCEL -> ReleaseCancellation.aborted(planner, release);
                     case UNDO -> release.fallback().map(target -> ReleaseUndo.requested(planner, release, why(target)));
                     case RESTORE -> release.fallback().map(target -> restore(planner, stack, target));
-                    case BEGIN, SUPERSEDE, JOIN, OVERLAY, APPLY, REFUSE ->
+                    case BEGIN, SUPERSEDE, JOIN, RESIZE, APPLY, REFUSE ->
                         throw new IllegalStateException("no rollback in state " + release.state());
                 })
                 .orElseGet(() -> refused(new Refusal.NothingToGoBackTo(name)));

@@ -4,8 +4,8 @@ import static io.stackctl.release.Transition.APPLY;
 import static io.stackctl.release.Transition.BEGIN;
 import static io.stackctl.release.Transition.CANCEL;
 import static io.stackctl.release.Transition.JOIN;
-import static io.stackctl.release.Transition.OVERLAY;
 import static io.stackctl.release.Transition.REFUSE;
+import static io.stackctl.release.Transition.RESIZE;
 import static io.stackctl.release.Transition.RESTORE;
 import static io.stackctl.release.Transition.SUPERSEDE;
 import static io.stackctl.release.Transition.UNDO;
@@ -23,7 +23,7 @@ public enum ReleaseOperation {
     ROLLBACK_TO(RESTORE, RESTORE, RESTORE),
     PAUSE_OR_RESUME(APPLY, APPLY, APPLY),
     STOP_OR_START(APPLY, APPLY, APPLY),
-    SCALE(OVERLAY, OVERLAY, APPLY),
+    SCALE(RESIZE, RESIZE, APPLY),
     /** An update or rollback of one service that the release {@linkplain Release#changes changes}. */
     UPDATE_CHANGED_SERVICE(REFUSE, JOIN, APPLY),
     REMOVE_CHANGED_SERVICE(CANCEL, JOIN, APPLY),

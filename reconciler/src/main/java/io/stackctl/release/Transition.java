@@ -15,7 +15,7 @@ public enum Transition {
     /** The change becomes part of the release, as a new revision that inherits its failure action. */
     JOIN,
     /** The replica count is applied, and is kept regardless of how the release ends. */
-    OVERLAY,
+    RESIZE,
     /** The operation is applied, and the release continues. */
     APPLY,
     /** Nothing changes. */
