@@ -4,10 +4,11 @@ import static io.stackctl.cli.CommandTree.Branch.group;
 import static io.stackctl.cli.CommandTree.Branch.leaf;
 
 import io.stackctl.cli.CommandTree.Branch;
-import io.stackctl.cli.node.ChangeRoleCommand;
+import io.stackctl.cli.node.DemoteNodesCommand;
 import io.stackctl.cli.node.InspectNodeCommand;
 import io.stackctl.cli.node.ListNodeTasksCommand;
 import io.stackctl.cli.node.ListNodesCommand;
+import io.stackctl.cli.node.PromoteNodesCommand;
 import io.stackctl.cli.node.RemoveNodesCommand;
 import io.stackctl.cli.node.UpdateNodeCommand;
 import io.stackctl.cli.swarm.CreateClientCommand;
@@ -26,10 +27,10 @@ import java.util.List;
 /** The {@code node} and {@code swarm} subcommands. */
 final class NodeCommands {
     static final List<Branch> NODE = List.of(
-            leaf(ChangeRoleCommand::demote, "demote"),
+            leaf(DemoteNodesCommand::new, "demote"),
             leaf(InspectNodeCommand::new, "inspect"),
             leaf(ListNodesCommand::new, "ls", "list"),
-            leaf(ChangeRoleCommand::promote, "promote"),
+            leaf(PromoteNodesCommand::new, "promote"),
             leaf(ListNodeTasksCommand::new, "ps"),
             leaf(RemoveNodesCommand::new, "rm", "remove"),
             leaf(UpdateNodeCommand::new, "update"));

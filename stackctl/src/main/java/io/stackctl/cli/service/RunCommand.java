@@ -43,6 +43,7 @@ import picocli.CommandLine.Parameters;
             "",
             "The container uses the service's image, networks, secrets, configs, volumes and limits, and "
                     + "runs on any suitable node.",
+            "If the service has a local volume, it runs on the node of the service's first replica.",
             "stackctl streams the command's output and exits with its exit code.",
             "The command runs once. It is not restarted if it fails, or if its node is lost or drained."
         })
