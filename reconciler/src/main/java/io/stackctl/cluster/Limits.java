@@ -104,6 +104,9 @@ public final class Limits {
     /** The number of node-local volumes whose location is recorded. */
     public static final int VOLUMES = 100_000;
 
+    /** The number of network-backed volumes that one node reports. */
+    public static final int SHARED_VOLUMES = 1_000;
+
     /** With this many claims on one volume, those of removed services are dropped. */
     public static final int VOLUME_CLAIMS = 1_000;
 

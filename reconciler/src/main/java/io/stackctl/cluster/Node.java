@@ -279,10 +279,21 @@ public record Node(
     }
 
     /** A node's container engine. {@code plugins}: {@code type/name}, such as {@code Network/bridge}. */
-    public record Engine(String version, String apiVersion, SortedMap<String, String> labels, List<String> plugins) {
+    public record Engine(
+            String version,
+            String apiVersion,
+            SortedMap<String, String> labels,
+            List<String> plugins,
+            List<String> sharedVolumes) {
         public Engine {
             labels = Immutable.sorted((Map<String, String>) labels);
             plugins = List.copyOf(plugins);
+            sharedVolumes = List.copyOf(sharedVolumes);
+        }
+
+        /** Creates an engine all of whose volumes are on the node's disk. */
+        public Engine(String version, String apiVersion, SortedMap<String, String> labels, List<String> plugins) {
+            this(version, apiVersion, labels, plugins, List.of());
         }
     }
 

@@ -3,8 +3,10 @@ package io.stackctl.plan;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Slot;
 import io.stackctl.schedule.Capacity;
 import io.stackctl.spec.RunOnce;
+import io.stackctl.volume.VolumeScheduler;
 import java.util.Optional;
 
 /** Refuses services whose tasks no known node could run, even if the node were up and empty. */
@@ -45,8 +47,14 @@ final class PlacementCheck {
                 .flatMap(service -> after.tasks().of(service.id()).values())
                 .filter(task -> task.alive() && task.staying())
                 .toList();
+        var pinned = new VolumeScheduler(after).onlyNode(after, spec, new Slot.Replica(1));
         refuseUnless(
-                Capacity.beside(after, derived.spec(), 1, running),
+                Capacity.beside(
+                        after,
+                        derived.spec(),
+                        1,
+                        running,
+                        node -> pinned.map(node::equals).orElse(true)),
                 1,
                 derived,
                 draft,

@@ -84,7 +84,7 @@ final class VolumeCheck {
                     yield Optional.of(new Unplaceable.NodeReason(
                             VolumeReasons.name(state, nodes.first()),
                             "holds volume " + volume + ", but was removed from the cluster; "
-                                    + VolumeReasons.lost(volume)));
+                                    + VolumeReasons.removed(volume)));
                 }
                 var capacity = Capacity.onEach(state, service.after().spec(), existing);
                 yield capacity.reasons().stream()

@@ -51,7 +51,8 @@ final class MoveLimiter {
         }
         var newest = staying.getLast();
         if (staying.size() > 1) {
-            return !draft.lost(staying.getFirst().node());
+            // A replacement that waits for its data moves nothing, and must not keep the other slots from trying.
+            return !draft.lost(staying.getFirst().node()) && newest.volumeWait().isEmpty();
         }
         // A task that is pending or keeps failing must not block the others.
         return newest.alive()

@@ -38,6 +38,7 @@ final class Placer implements Stage {
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))));
         byVolumes.getOrDefault(true, List.of()).stream()
                 .sorted(Comparator.comparing(candidate -> draft.spec(candidate.task()), VolumeScheduler.ORDER))
+                .takeWhile(_ -> !draft.full())
                 .forEach(candidate -> placeWithVolumes(draft, loads, candidate));
         var others = byVolumes.getOrDefault(false, List.of());
         placeTogether(draft, loads, others);

@@ -6,6 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * How many tasks of one spec the cluster could run if it ran nothing else and every node were up. Tasks beyond that
@@ -32,6 +33,12 @@ public record Capacity(int possible, List<NodeReason> reasons) {
 
     /** Like {@link #anywhere}, but the given tasks keep running and use resources. */
     public static Capacity beside(ClusterState state, SpecKey spec, int wanted, List<Task> running) {
+        return beside(state, spec, wanted, running, _ -> true);
+    }
+
+    /** The same on the eligible nodes only. */
+    public static Capacity beside(
+            ClusterState state, SpecKey spec, int wanted, List<Task> running, Predicate<NodeId> eligible) {
         var loads = NodeLoads.ofEmptyNodes(state);
         running.forEach(loads::add);
         if (engineUnknown(loads)) {
@@ -39,7 +46,8 @@ public record Capacity(int possible, List<NodeReason> reasons) {
         }
         var demand = loads.demand(spec);
         var seats = loads.seats(spec);
-        var root = SpreadBranch.over(loads.partition(List.of()), seats, demand);
+        Predicate<NodeCandidate> listed = seat -> eligible.test(seat.node().id());
+        var root = SpreadBranch.over(loads.partition(List.of()), seats, listed.and(Filters.suits(demand)));
         int possible = 0;
         while (possible < wanted && root.take(demand).isPresent()) {
             possible++;

@@ -12,6 +12,7 @@ import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -19,7 +20,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** Decides which nodes the volumes of one slot allow. */
 public final class VolumeAffinity {
@@ -28,7 +28,7 @@ public final class VolumeAffinity {
         /** No data exists yet, or none that the task needs. */
         record Any() implements Nodes {}
 
-        /** No data exists yet, and the other services of the volume can run on these nodes too. */
+        /** These nodes keep the task with the volume's other services. If it does not fit there, it gets a copy of its own. */
         record Preferred(SortedSet<NodeId> nodes) implements Nodes {}
 
         /** These nodes have the data of {@code volume}, and of the task's other volumes. */
@@ -39,19 +39,19 @@ public final class VolumeAffinity {
     }
 
     private final ClusterState state;
-    private final Supplier<VolumeUsers> users;
+    private final VolumeIndex index;
     private final ServiceSpec spec;
     private final Predicate<Node> allowed;
     private final List<VolumeMount> mounts;
     private final List<LocalVolume> located;
     private final Claim claim;
 
-    VolumeAffinity(ClusterState state, Supplier<VolumeUsers> users, ServiceSpec spec, Slot slot) {
+    VolumeAffinity(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot) {
         this.state = state;
-        this.users = users;
+        this.index = index;
         this.spec = spec;
         this.allowed = Constraints.all(spec.placement().constraints());
-        this.mounts = VolumeRecords.pinning(state, spec, slot);
+        this.mounts = VolumeRecords.pinning(state, index, spec, slot);
         this.located = mounts.stream()
                 .flatMap(mount -> state.volumes().get(mount.name()).stream())
                 .filter(volume -> !holders(volume).isEmpty())
@@ -93,33 +93,49 @@ public final class VolumeAffinity {
         if (holders.isEmpty()) {
             return siblings.isEmpty() ? apart(needed) : new Nodes.Any();
         }
-        var sharers = sharers(needed);
-        if (!siblings.isEmpty()) {
-            // A further replica spreads, unless another service's data is what it needs.
-            int most = sharers.isEmpty() && writes() ? 1 : replicasPerNode();
-            holders.removeIf(node -> siblings.getOrDefault(node, 0) >= most || !allows(node));
-            if (holders.isEmpty()) {
-                return new Nodes.Any();
-            }
-        }
+        var name = needed.getFirst().name();
         narrow(holders, this::allows);
-        narrow(holders, node -> sharers.contains(node));
-        if (VolumeMount.isOneOff(spec)) {
-            // Every run must see the same copy.
-            var first = needed.getFirst()
-                    .claims()
-                    .values()
-                    .filter(node -> holders.contains(node))
-                    .findFirst();
-            holders.retainAll(List.of(first.orElse(holders.first())));
+        if (siblings.isEmpty()) {
+            return new Nodes.Only(Immutable.sorted(List.of(primary(needed.getFirst(), holders))), name);
         }
-        return new Nodes.Only(holders, needed.getFirst().name());
+        // A further replica spreads, unless another service's data is what it needs.
+        var sharers = sharers(needed);
+        int most = sharers.isEmpty() && writes() ? 1 : replicasPerNode();
+        narrow(holders, node -> sharers.contains(node));
+        holders.removeIf(node -> siblings.getOrDefault(node, 0) >= most || !allows(node));
+        if (holders.isEmpty()) {
+            return new Nodes.Any();
+        }
+        boolean mayNotFit = !spec.resources().reservation().isNone()
+                && holders.stream()
+                        .allMatch(node -> state.nodes()
+                                .get(node)
+                                .filter(Node::takesNewTasks)
+                                .isPresent());
+        return mayNotFit ? new Nodes.Preferred(holders) : new Nodes.Only(holders, name);
+    }
+
+    /** Of several copies, the one that the first replica of a writing service uses. */
+    private NodeId primary(LocalVolume volume, SortedSet<NodeId> holders) {
+        var writers = index.users()
+                .pinned(volume.name())
+                .filter(user -> !user.mount().readOnly())
+                .map(user -> user.spec().name())
+                .toList();
+        return volume.claims()
+                .keys()
+                .sorted(Comparator.comparing((Claim other) -> !writers.contains(other.service()))
+                        .thenComparingInt(Claim::slot))
+                .flatMap(other -> volume.claims().get(other).stream())
+                .filter(node -> holders.contains(node))
+                .findFirst()
+                .orElse(holders.first());
     }
 
     /** Chooses among the nodes where everything that will have to join this task can run. */
     private Nodes firstPlacement() {
         var volumes =
-                users.get().connected(mounts.stream().map(VolumeMount::name).toList());
+                index.users().connected(mounts.stream().map(VolumeMount::name).toList());
         var common = commonNodes(volumes);
         for (var name : volumes) {
             state.volumes().get(name).ifPresent(volume -> narrow(common, volume::isOn));
@@ -139,7 +155,7 @@ public final class VolumeAffinity {
 
     private SortedSet<NodeId> commonNodes(Collection<String> volumes) {
         var constraints = Constraints.all(volumes.stream()
-                .flatMap(users.get()::pinned)
+                .flatMap(index.users()::pinned)
                 .flatMap(user -> user.spec().placement().constraints().stream())
                 .distinct()
                 .toList());
@@ -148,12 +164,16 @@ public final class VolumeAffinity {
         return nodes;
     }
 
-    /** Whether constraints keep this service away from data that belongs to another service. */
+    /** Whether constraints keep this service and another user of the volume apart, so that no move could help. */
     private boolean getsOwnCopy(LocalVolume volume) {
         return holders(volume).stream().noneMatch(this::allows)
-                && users.get()
+                && index.users()
                         .pinned(volume.name())
-                        .anyMatch(user -> !isOwn(user.spec().name()));
+                        .filter(user -> !isOwn(user.spec().name()))
+                        .anyMatch(user -> state.nodes()
+                                .values()
+                                .noneMatch(allowed.and(
+                                        Constraints.all(user.spec().placement().constraints()))));
     }
 
     private boolean hasAnotherReplicaWith(LocalVolume volume) {
@@ -175,7 +195,7 @@ public final class VolumeAffinity {
             return counts;
         }
         var slots = new TreeMap<Claim, NodeId>();
-        var inUse = VolumeRecords.inUse(state, spec);
+        var inUse = VolumeRecords.inUse(state, index, spec);
         for (var volume : located) {
             volume.claims().forEach((other, node) -> {
                 if (isOwn(other.service()) && !other.equals(claim) && inUse.test(other)) {
@@ -191,16 +211,17 @@ public final class VolumeAffinity {
     private SortedSet<NodeId> sharers(List<LocalVolume> volumes) {
         var nodes = new TreeSet<NodeId>();
         for (var volume : volumes) {
-            var others = users.get()
+            index.users()
                     .pinned(volume.name())
-                    .map(user -> user.spec().name())
-                    .filter(name -> !isOwn(name))
-                    .toList();
-            volume.claims().forEach((other, node) -> {
-                if (others.contains(other.service())) {
-                    nodes.add(node);
-                }
-            });
+                    .filter(user -> !isOwn(user.spec().name()))
+                    .forEach(user -> {
+                        var inUse = VolumeRecords.inUse(state, index, user.spec());
+                        volume.claims().forEach((other, node) -> {
+                            if (other.service().equals(user.spec().name()) && inUse.test(other)) {
+                                nodes.add(node);
+                            }
+                        });
+                    });
         }
         return nodes;
     }

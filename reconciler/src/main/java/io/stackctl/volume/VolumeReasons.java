@@ -31,7 +31,7 @@ public final class VolumeReasons {
         var head = Task.VOLUME_WAIT + "volume " + volume + " is on node " + name;
         var found = state.nodes().get(id);
         if (found.isEmpty()) {
-            return head + ", which was removed from the cluster; " + lost(volume);
+            return head + ", which was removed from the cluster; " + removed(volume);
         }
         var node = found.get();
         if (node.status().state() != Node.State.READY) {
@@ -50,6 +50,11 @@ public final class VolumeReasons {
 
     public static String move(String volume) {
         return "move the data with `stackctl volume move " + volume + " NODE`";
+    }
+
+    public static String removed(String volume) {
+        return "if its host has rejoined, run `stackctl volume move " + volume + " NODE --use-existing`, or else "
+                + lost(volume);
     }
 
     public static String lost(String volume) {

@@ -16,25 +16,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Records where a task's volumes are once the task has a node. */
 final class VolumeRecords {
     private VolumeRecords() {}
 
     /** The mounts that tie the slot to a node. None until every manager can store locations. */
-    static List<VolumeMount> pinning(ClusterState state, ServiceSpec spec, Slot slot) {
-        if (!state.settings().locatesVolumes() || runsBesideGlobalService(state, spec)) {
+    static List<VolumeMount> pinning(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot) {
+        if (!state.settings().locatesVolumes() || runsBesideGlobalService(state, index, spec)) {
             return List.of();
         }
-        return VolumeMount.of(spec, slot).stream().filter(VolumeMount::pins).toList();
+        return VolumeMount.of(spec, slot).stream()
+                .filter(mount -> mount.pins() && !index.isShared(mount.name()))
+                .toList();
     }
 
-    private static boolean runsBesideGlobalService(ClusterState state, ServiceSpec spec) {
-        return RunOnce.source(spec).stream()
-                .flatMap(name -> named(state, name))
-                .anyMatch(source -> state.spec(source).mode().onEachNode());
+    private static boolean runsBesideGlobalService(ClusterState state, VolumeIndex index, ServiceSpec spec) {
+        return RunOnce.source(spec)
+                .flatMap(index::service)
+                .filter(source -> state.spec(source).mode().onEachNode())
+                .isPresent();
     }
 
     static Claim claim(ServiceSpec spec, Slot slot) {
@@ -53,37 +54,30 @@ final class VolumeRecords {
     }
 
     /** Whether a claim of the service belongs to one of its replicas, and not to a slot that was scaled away. */
-    static Predicate<Claim> inUse(ClusterState state, ServiceSpec spec) {
+    static Predicate<Claim> inUse(ClusterState state, VolumeIndex index, ServiceSpec spec) {
         int replicas = spec.mode() instanceof Mode.Replicated(int count) ? count : 0;
         var filled = new TreeSet<Slot>();
-        named(state, spec.name())
+        index.service(spec.name()).stream()
                 .flatMap(service -> state.tasks().of(service.id()).values())
                 .filter(Task::staying)
                 .forEach(task -> filled.add(task.slot()));
         return claim -> claim.slot() <= replicas || filled.contains(new Slot.Replica(claim.slot()));
     }
 
-    private static Stream<io.stackctl.cluster.Service> named(ClusterState state, String name) {
-        return state.services()
-                .values()
-                .filter(service -> !service.removing() && service.name().equals(name));
-    }
-
     /** The volumes whose record changes when the slot's task is on the node. Jobs record a copy, but no claim. */
-    static List<LocalVolume> placed(
-            ClusterState state, Supplier<VolumeUsers> users, ServiceSpec spec, Slot slot, NodeId node) {
+    static List<LocalVolume> placed(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot, NodeId node) {
         var changed = new ArrayList<LocalVolume>();
         var claim = claim(spec, slot);
-        for (var mount : pinning(state, spec, slot)) {
+        for (var mount : pinning(state, index, spec, slot)) {
             var before = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
             boolean recorded = before.isOn(node)
                     && (VolumeMount.isOneOff(spec) || before.claims().get(claim).equals(Optional.of(node)));
-            if (recorded || (mount.readOnly() && !holdsData(before, users))) {
+            if (recorded || (mount.readOnly() && !holdsData(before, index))) {
                 continue;
             }
             var after = before.with(node, Copy.CURRENT);
             if (!VolumeMount.isOneOff(spec)) {
-                after = withoutUnusedClaims(state, users, after, spec, node).with(claim, node);
+                after = withoutUnusedClaims(state, index, after, spec, node).with(claim, node);
             }
             for (var other : before.nodes()) {
                 boolean left = before.claims().get(claim).equals(Optional.of(other)) || failsOver(state, other);
@@ -97,24 +91,24 @@ final class VolumeRecords {
     }
 
     /** A volume that no task writes was filled outside the cluster, usually on every node, and ties nothing down. */
-    private static boolean holdsData(LocalVolume volume, Supplier<VolumeUsers> users) {
+    private static boolean holdsData(LocalVolume volume, VolumeIndex index) {
         return !volume.nodes().isEmpty()
-                || users.get()
+                || index.users()
                         .pinned(volume.name())
                         .anyMatch(user -> !user.mount().readOnly());
     }
 
     /** A new replica takes over the copy of a slot that was scaled away. Claims of removed services are bounded. */
     private static LocalVolume withoutUnusedClaims(
-            ClusterState state, Supplier<VolumeUsers> users, LocalVolume volume, ServiceSpec spec, NodeId node) {
-        var inUse = inUse(state, spec);
+            ClusterState state, VolumeIndex index, LocalVolume volume, ServiceSpec spec, NodeId node) {
+        var inUse = inUse(state, index, spec);
         var rest = volume.claimsOn(node).stream()
                 .filter(claim -> claim.service().equals(spec.name()) && !inUse.test(claim))
                 .findFirst()
                 .map(volume::without)
                 .orElse(volume);
         if (rest.claims().size() >= Limits.VOLUME_CLAIMS) {
-            var existing = users.get().names(volume.name());
+            var existing = index.users().names(volume.name());
             for (var claim : rest.claims().keys().toList()) {
                 rest = existing.contains(claim.service()) ? rest : rest.without(claim);
             }

@@ -38,22 +38,14 @@ public final class VolumeScheduler {
         record Waiting(String reason) implements Decision {}
     }
 
-    private final ClusterState indexed;
-    private Optional<VolumeUsers> users = Optional.empty();
+    private final VolumeIndex index;
 
     public VolumeScheduler(ClusterState state) {
-        this.indexed = state;
-    }
-
-    public VolumeUsers users() {
-        if (users.isEmpty()) {
-            users = Optional.of(VolumeUsers.of(indexed));
-        }
-        return users.get();
+        this.index = new VolumeIndex(state);
     }
 
     public VolumeAffinity.Nodes allowed(ClusterState state, ServiceSpec spec, Slot slot) {
-        return new VolumeAffinity(state, this::users, spec, slot).nodes();
+        return new VolumeAffinity(state, index, spec, slot).nodes();
     }
 
     /** The node of the slot's next task, if there is no choice. */
@@ -75,7 +67,9 @@ public final class VolumeScheduler {
             return new Decision.Waiting(obstacle.get());
         }
         var node = switch (allowed) {
-            case VolumeAffinity.Nodes.Any _ -> Scheduler.placeOne(loads, key, id -> fills(slot, id));
+            case VolumeAffinity.Nodes.Any _ ->
+                Scheduler.placeOne(loads, key, id -> fills(slot, id) && !hasOldCopy(state, spec, slot, id))
+                        .or(() -> Scheduler.placeOne(loads, key, id -> fills(slot, id)));
             case VolumeAffinity.Nodes.Preferred(var nodes) ->
                 Scheduler.placeOne(loads, key, id -> nodes.contains(id))
                         .or(() -> Scheduler.placeOne(loads, key, _ -> true));
@@ -87,13 +81,20 @@ public final class VolumeScheduler {
                 .orElseGet(() -> new Decision.Waiting(whyNot(state, loads, key, slot, allowed)));
     }
 
+    /** A task that is meant to start with an empty volume avoids the nodes that have outdated data under its name. */
+    private boolean hasOldCopy(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
+        return VolumeRecords.pinning(state, index, spec, slot).stream()
+                .flatMap(mount -> state.volumes().get(mount.name()).stream())
+                .anyMatch(volume -> volume.copies().containsKey(node) && !volume.isOn(node));
+    }
+
     private static boolean fills(Slot slot, NodeId node) {
         return !(slot instanceof Slot.OnNode(var own)) || own.equals(node);
     }
 
     /** The changes that record the slot's volumes on the node; empty if they are recorded already. */
     public List<Change> records(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
-        return VolumeRecords.placed(state, this::users, spec, slot, node).stream()
+        return VolumeRecords.placed(state, index, spec, slot, node).stream()
                 .<Change>map(Change.PutVolume::new)
                 .toList();
     }
@@ -131,11 +132,11 @@ public final class VolumeScheduler {
                 || nodes.stream().anyMatch(transfer::involves);
     }
 
-    private static Optional<String> tooMany(ClusterState state, ServiceSpec spec, Slot slot) {
+    private Optional<String> tooMany(ClusterState state, ServiceSpec spec, Slot slot) {
         if (state.volumes().size() < Limits.VOLUMES) {
             return Optional.empty();
         }
-        return VolumeRecords.pinning(state, spec, slot).stream()
+        return VolumeRecords.pinning(state, index, spec, slot).stream()
                 .filter(mount -> !state.volumes().contains(mount.name()))
                 .findFirst()
                 .map(mount -> VolumeReasons.tooMany(mount.name()));

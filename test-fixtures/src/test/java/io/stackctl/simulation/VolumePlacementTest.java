@@ -15,9 +15,11 @@ import io.stackctl.event.ClusterEvents;
 import io.stackctl.plan.PlacementPreview;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
+import io.stackctl.spec.Immutable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,72 @@ class VolumePlacementTest {
                 .containsExactly(new PlacementPreview.Volume("a_data", List.of(), List.of("n0", "n1")));
         steps.scenario.comesToRest();
         assertThat(nodes("two")).containsExactly("n1");
+    }
+
+    @Test
+    void aBackupIsRefusedWhereItWouldNotSeeTheData() {
+        var db = "db good:1 replicas=1 volume=data";
+        steps.deploy(db);
+
+        assertThat(steps.refused(deploy(file("a", db, "backup good:2 SCHEDULED volume=data node=n2"), 0)))
+                .contains("n0: holds volume a_data");
+    }
+
+    @Test
+    void aNewServiceJoinsTheCopyThatIsInUse() {
+        steps.deploy("db good:1 replicas=3 volume=data");
+        steps.deploy("db good:1 replicas=1 volume=data", "admin good:2 replicas=3 volume=data");
+
+        assertThat(nodes("admin")).hasSize(3).containsOnly(nodes("db").getFirst());
+    }
+
+    @Test
+    void replicasThatDoNotFitBesideSharedDataSpread() {
+        steps.deploy("app good:1 replicas=3 volume=data reserves", "front good:2 replicas=1 volume=data");
+
+        assertThat(nodes("app")).containsExactlyInAnyOrder("n0", "n1", "n2");
+    }
+
+    @Test
+    void aMigrationThatDoesNotFitBesideItsDataIsRefused() {
+        steps.deploy("db good:1 replicas=1 volume=data reserves");
+
+        assertThat(steps.refused(deploy(file("a", "db good:2 replicas=1 volume=data reserves pre-deploy=good"), 0)))
+                .contains("n0: insufficient memory");
+    }
+
+    @Test
+    void everyReplicaOfADrainedNodeReportsThatItWaits() {
+        steps.deploy("db good:1 replicas=1 volume=data", "front good:2 replicas=3 volume=data");
+        steps.accepted(new OperatorCommand.Drain(0, true));
+        steps.scenario.comesToRest();
+
+        assertThat(waits()).hasSize(4);
+    }
+
+    @Test
+    void anExternalVolumeThatAnEngineKnowsAsNetworkBackedTiesNothingDown() {
+        var node = steps.world.state.nodes().get(new NodeId("n0")).orElseThrow();
+        var known = node.description();
+        var engine = new Node.Engine("28.0.0", "1.44", Immutable.emptyMap(), List.of(), List.of("a_data"));
+        var description = new Node.Description(
+                known.hostname(),
+                known.platform(),
+                known.nanoCpus(),
+                known.memoryBytes(),
+                known.generic(),
+                known.formats(),
+                Optional.of(engine),
+                0,
+                known.dataPath());
+        steps.world.leader.request(new Change.PutNode(node.with(description, steps.world.now)));
+        steps.world.invariants.removeIf(DataStays.class::isInstance);
+        steps.deploy("db good:1 replicas=1 volume=data");
+        steps.accepted(new OperatorCommand.Drain(0, true));
+        steps.scenario.comesToRest();
+
+        assertThat(nodes("db")).hasSize(1).doesNotContain("n0");
+        assertThat(steps.world.state.volumes().isEmpty()).isTrue();
     }
 
     @Test

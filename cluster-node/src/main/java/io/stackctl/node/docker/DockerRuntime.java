@@ -26,6 +26,7 @@ public final class DockerRuntime implements ContainerRuntime {
     private static final String LOGIN = "X-Registry-Auth";
 
     private final EngineHttp http;
+    private final SharedVolumes sharedVolumes;
     private final Owner owner;
     private final EngineNetworks networks;
     private final LegacyMacInterfaces interfaces;
@@ -34,6 +35,7 @@ public final class DockerRuntime implements ContainerRuntime {
     /** {@code address} is a URI such as {@code unix:///var/run/docker.sock}. Does not contact the engine. */
     public DockerRuntime(URI address, Owner owner) {
         this.http = new EngineHttp(address);
+        this.sharedVolumes = new SharedVolumes(http);
         this.owner = owner;
         this.networks = new EngineNetworks(http, owner);
         this.interfaces = new LegacyMacInterfaces(http, owner);
@@ -43,7 +45,7 @@ public final class DockerRuntime implements ContainerRuntime {
     public EngineDescription describe() throws RuntimeFailure {
         var info = http.call(EngineCall.get("info").within(EngineLimits.DESCRIBE));
         resolver.look(info);
-        return EngineReader.read(info, http.apiVersion());
+        return EngineReader.read(info, http.apiVersion(), sharedVolumes.names());
     }
 
     @Override

@@ -13,12 +13,13 @@ import tools.jackson.databind.JsonNode;
 final class EngineReader {
     private EngineReader() {}
 
-    static EngineDescription read(JsonNode info, ApiVersion version) {
+    static EngineDescription read(JsonNode info, ApiVersion version, List<String> sharedVolumes) {
         var engine = new Node.Engine(
                 info.path("ServerVersion").asString(""),
                 version.toString(),
                 labels(info.path("Labels")),
-                plugins(info));
+                plugins(info),
+                sharedVolumes);
         return new EngineDescription(
                 engine,
                 info.path("Name").asString(""),

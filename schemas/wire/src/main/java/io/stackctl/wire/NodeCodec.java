@@ -112,7 +112,8 @@ public final class NodeCodec {
                         .setVersion(engine.version())
                         .setApiVersion(engine.apiVersion())
                         .addAllLabels(Pairs.toMessages(engine.labels()))
-                        .addAllPlugins(engine.plugins())));
+                        .addAllPlugins(engine.plugins())
+                        .addAllSharedVolumes(engine.sharedVolumes())));
         description
                 .dataPath()
                 .ifPresent(path -> message.setDataPath(DataPathMessage.newBuilder()
@@ -189,6 +190,7 @@ public final class NodeCodec {
                 message.getVersion(),
                 message.getApiVersion(),
                 Pairs.fromMessages(message.getLabelsList()),
-                message.getPluginsList());
+                message.getPluginsList(),
+                message.getSharedVolumesList());
     }
 }

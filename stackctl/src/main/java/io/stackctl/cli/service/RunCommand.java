@@ -230,7 +230,8 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 .map(node -> "node " + node.description().hostname()
                         + " is not responding; the command may still be running there, and its result will be reported "
                         + "when the node returns")
-                .or(() -> task.status().error());
+                .or(() -> task.status().error())
+                .or(task::volumeWait);
     }
 
     private int end(LogFeed feed, Task task) throws ClusterException, InterruptedException {

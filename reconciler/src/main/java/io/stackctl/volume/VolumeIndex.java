@@ -1,0 +1,54 @@
+package io.stackctl.volume;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Service;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** What placement looks up about the services and nodes of one state. Each part is built when it is first needed. */
+final class VolumeIndex {
+    private final ClusterState state;
+    private @Nullable VolumeUsers users;
+    private @Nullable TreeMap<String, Service> services;
+    private @Nullable TreeSet<String> shared;
+
+    VolumeIndex(ClusterState state) {
+        this.state = state;
+    }
+
+    VolumeUsers users() {
+        if (users == null) {
+            users = VolumeUsers.of(state);
+        }
+        return users;
+    }
+
+    Optional<Service> service(String name) {
+        if (services == null) {
+            services = new TreeMap<>();
+            for (var service : state.services()) {
+                if (!service.removing()) {
+                    services.put(service.name(), service);
+                }
+            }
+        }
+        return Optional.ofNullable(services.get(name));
+    }
+
+    /** Whether an engine has a volume of this name that is not on its disk, whatever the specs say about it. */
+    boolean isShared(String volume) {
+        if (shared == null) {
+            shared = new TreeSet<>();
+            for (var node : state.nodes()) {
+                shared.addAll(node.description()
+                        .engine()
+                        .map(engine -> engine.sharedVolumes())
+                        .orElse(List.of()));
+            }
+        }
+        return shared.contains(volume);
+    }
+}
