@@ -95,15 +95,9 @@ final class EngineNetworks {
         return Optional.ofNullable(ranks.get(network));
     }
 
-    static String wantedName(NetworkAssignment network) {
-        return network.range().isPresent()
-                ? network.spec().name()
-                : network.id().value();
-    }
-
     /** Returns whether the network has the wanted name, or another network already has that name. */
     private boolean isNamed(JsonNode there, NetworkAssignment network) throws RuntimeFailure {
-        var wanted = wantedName(network);
+        var wanted = GatewayRank.wantedName(network);
         return there.path("Name").asString("").equals(wanted)
                 || filtered("name", wanted)
                         .valueStream()
@@ -119,7 +113,7 @@ final class EngineNetworks {
 
     private void make(NetworkAssignment network) throws RuntimeFailure {
         var id = network.id().value();
-        var name = wantedName(network);
+        var name = GatewayRank.wantedName(network);
         try {
             make(network, name);
         } catch (RuntimeFailure failure) {

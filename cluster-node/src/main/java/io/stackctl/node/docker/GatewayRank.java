@@ -16,8 +16,14 @@ public record GatewayRank(boolean internal, boolean ipv6, String name) implement
 
     /** Returns the rank that the network has if it is created as specified. */
     public static GatewayRank expected(NetworkAssignment network) {
-        return new GatewayRank(
-                network.spec().internal(), network.ipv6().isPresent(), EngineNetworks.wantedName(network));
+        return new GatewayRank(network.spec().internal(), network.ipv6().isPresent(), wantedName(network));
+    }
+
+    /** The name that the network gets in the engine, unless another network has it. */
+    static String wantedName(NetworkAssignment network) {
+        return network.range().isPresent()
+                ? network.spec().name()
+                : network.id().value();
     }
 
     /** {@code network} is the engine's JSON for the network. */
