@@ -1,5 +1,6 @@
 package io.stackctl.convert;
 
+import io.stackctl.compose.model.Access;
 import io.stackctl.compose.model.Command;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Healthcheck;
@@ -12,6 +13,7 @@ import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.Naming;
+import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.Privileges;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +46,7 @@ final class ContainerConverter {
                 service.command().stopSignal(),
                 service.command().stopGracePeriod().map(Located::value).orElse(Defaults.STOP_GRACE),
                 privileges(service.security()),
-                AccessConverter.convert(service.access()),
+                access(service.access()),
                 service.logging().map(logging -> new LogDriver(logging.driver().orElse(""), logging.options())),
                 service.access().pull());
     }
@@ -127,5 +129,16 @@ final class ContainerConverter {
                 security.securityOptions().stream().distinct().toList(),
                 security.oomScoreAdjustment().map(Long::intValue),
                 security.isolation());
+    }
+
+    /** Converts a container's host access settings. */
+    private static NodeAccess access(Access access) {
+        return new NodeAccess(
+                access.devices().stream().distinct().toList(),
+                access.deviceRules(),
+                access.sharedMemoryBytes().orElse(0L),
+                access.namespaces(),
+                access.cgroupParent(),
+                access.runtime());
     }
 }

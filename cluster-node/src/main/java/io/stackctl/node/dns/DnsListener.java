@@ -4,6 +4,9 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler.Sharable;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
@@ -14,6 +17,7 @@ import io.stackctl.node.net.EventLoops;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Opens the UDP and TCP sockets for one address. */
 final class DnsListener {
@@ -85,5 +89,26 @@ final class DnsListener {
                     }
                 })
                 .bind(address, port);
+    }
+
+    /** Closes new connections once the limit is reached. */
+    @Sharable
+    private static final class ConnectionCount extends ChannelInboundHandlerAdapter {
+        private final int limit;
+        private final AtomicInteger open = new AtomicInteger();
+
+        ConnectionCount(int limit) {
+            this.limit = limit;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            context.channel().closeFuture().addListener(_ -> open.decrementAndGet());
+            if (open.incrementAndGet() > limit) {
+                var _ = context.close();
+                return;
+            }
+            context.fireChannelActive();
+        }
     }
 }

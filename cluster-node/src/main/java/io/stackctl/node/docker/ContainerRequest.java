@@ -6,6 +6,7 @@ import io.stackctl.spec.Command;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Privileges;
 import java.time.Duration;
@@ -149,7 +150,7 @@ final class ContainerRequest {
         host.set("PortBindings", bindings(order));
         MountRequest.add(host, order, engine.labels());
         privileges(host, spec.privileges());
-        AccessRequest.add(host, spec.access());
+        addAccess(host, spec.access());
         strings(host, "GroupAdd", spec.command().groups());
         spec.command().init().ifPresent(init -> host.put("Init", init));
         strings(
@@ -239,5 +240,28 @@ final class ContainerRequest {
     /** Rounds up to whole seconds, the engine's unit. */
     static long seconds(Duration time) {
         return time.plusMillis(999).toSeconds();
+    }
+
+    /** Adds a container's access to host devices and namespaces to the {@code HostConfig} of a create request. */
+    private static void addAccess(ObjectNode host, NodeAccess access) {
+        for (var device : access.devices()) {
+            host.withArrayProperty("Devices")
+                    .addObject()
+                    .put("PathOnHost", device.source())
+                    .put("PathInContainer", device.target())
+                    .put("CgroupPermissions", device.permissions());
+        }
+        strings(host, "DeviceCgroupRules", access.deviceRules());
+        if (access.sharedMemoryBytes() > 0) {
+            host.put("ShmSize", access.sharedMemoryBytes());
+        }
+        var namespaces = access.namespaces();
+        namespaces.process().ifPresent(mode -> host.put("PidMode", mode));
+        namespaces.ipc().ifPresent(mode -> host.put("IpcMode", mode));
+        namespaces.user().ifPresent(mode -> host.put("UsernsMode", mode));
+        namespaces.cgroup().ifPresent(mode -> host.put("CgroupnsMode", mode));
+        namespaces.uts().ifPresent(mode -> host.put("UTSMode", mode));
+        access.cgroupParent().ifPresent(parent -> host.put("CgroupParent", parent));
+        access.runtime().ifPresent(runtime -> host.put("Runtime", runtime));
     }
 }

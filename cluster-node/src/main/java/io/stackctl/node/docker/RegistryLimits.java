@@ -2,7 +2,7 @@ package io.stackctl.node.docker;
 
 import java.time.Duration;
 
-/** Limits for registry lookups. */
+/** Limits for registry lookups and credentials. */
 public final class RegistryLimits {
     /** The timeout for resolving an image name at a registry. */
     public static final Duration ANSWER = Duration.ofSeconds(5);
@@ -15,6 +15,9 @@ public final class RegistryLimits {
 
     /** The number of images whose last lookup time a node remembers. */
     static final int REMEMBERED = 256;
+
+    /** The maximum length of encoded credentials. Tokens of the large cloud providers have a few thousand characters. */
+    static final int LOGIN_LENGTH = 32 * 1024;
 
     private RegistryLimits() {}
 }

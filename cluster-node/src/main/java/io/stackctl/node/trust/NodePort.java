@@ -1,8 +1,11 @@
 package io.stackctl.node.trust;
 
 import io.grpc.BindableService;
+import io.grpc.HandlerRegistry;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
 import io.stackctl.cluster.ClusterState;
@@ -15,11 +18,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The single port on which other nodes reach this node, with mutual TLS 1.3 and an access rule for each service.
@@ -128,6 +134,29 @@ public final class NodePort implements AutoCloseable {
             Thread.currentThread().interrupt();
         } finally {
             calls.shutdownNow();
+        }
+    }
+
+    /** The registry of the methods that a node's port currently serves. */
+    private static final class PortServices extends HandlerRegistry {
+        private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
+
+        void add(ServerServiceDefinition service) {
+            service.getMethods()
+                    .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
+        }
+
+        List<String> names() {
+            return methods.keySet().stream().sorted().toList();
+        }
+
+        void clear() {
+            methods.clear();
+        }
+
+        @Override
+        public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
+            return methods.get(name);
         }
     }
 }

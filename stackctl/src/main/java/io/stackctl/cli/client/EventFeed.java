@@ -23,7 +23,7 @@ public final class EventFeed implements AutoCloseable {
     private final Instant asked = Instant.now();
     private WatchEventsRequest request;
     private BlockingClientCall<?, EventMessage> call;
-    private Optional<BackOff> broken = Optional.empty();
+    private final Reconnection reconnection = new Reconnection();
 
     /** Selects events. With neither bound, it selects all retained events; {@code follow} adds future events. */
     public record Question(Optional<Instant> since, Optional<Instant> until, boolean follow) {}
@@ -49,7 +49,7 @@ public final class EventFeed implements AutoCloseable {
                 if (message.isEmpty()) {
                     return Optional.empty();
                 }
-                broken = Optional.empty();
+                reconnection.succeeded();
                 if (message.get().getMissed() > 0) {
                     missed.accept(message.get().getMissed());
                     continue;
@@ -70,14 +70,7 @@ public final class EventFeed implements AutoCloseable {
     }
 
     private void again(ClusterException failure) throws ClusterException, InterruptedException {
-        if (failure.reason() != ClusterException.Reason.TRY_AGAIN) {
-            throw failure;
-        }
-        var backOff = broken.orElseGet(() -> new BackOff(Limits.RECONNECT));
-        broken = Optional.of(backOff);
-        if (!backOff.pause()) {
-            throw failure;
-        }
+        reconnection.pauseAfter(failure);
         if (request.getNews()) {
             // No event has arrived yet, but some may have occurred since the first request.
             request =

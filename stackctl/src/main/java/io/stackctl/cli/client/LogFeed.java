@@ -25,7 +25,7 @@ public final class LogFeed implements AutoCloseable {
     private final LogMarks read = new LogMarks(List.of());
     private final Instant asked = Instant.now();
     private BlockingClientCall<?, LogLine> call;
-    private Optional<BackOff> broken = Optional.empty();
+    private final Reconnection reconnection = new Reconnection();
 
     /** {@code warnings} receives warnings about logs that are unavailable. */
     LogFeed(ControlGrpc.ControlBlockingV2Stub stub, LogsRequest request, Consumer<String> warnings) {
@@ -78,7 +78,7 @@ public final class LogFeed implements AutoCloseable {
 
     /** Returns false for a warning or for a line that was already delivered. */
     private boolean isNew(LogLine line) {
-        broken = Optional.empty();
+        reconnection.succeeded();
         if (!line.getWarning().isEmpty()) {
             warnings.accept(line.getWarning());
             return false;
@@ -87,14 +87,7 @@ public final class LogFeed implements AutoCloseable {
     }
 
     private void again(ClusterException failure) throws ClusterException, InterruptedException {
-        if (failure.reason() != ClusterException.Reason.TRY_AGAIN) {
-            throw failure;
-        }
-        var backOff = broken.orElseGet(() -> new BackOff(Limits.RECONNECT));
-        broken = Optional.of(backOff);
-        if (!backOff.pause()) {
-            throw failure;
-        }
+        reconnection.pauseAfter(failure);
         call = stub.logs(request.toBuilder()
                 .setOptions(LogMarks.again(request.getOptions(), asked))
                 .addAllRead(read.all())

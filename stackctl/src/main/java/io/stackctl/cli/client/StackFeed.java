@@ -19,7 +19,7 @@ public final class StackFeed implements AutoCloseable {
     private final ControlGrpc.ControlBlockingV2Stub stub;
     private final WatchStackRequest request;
     private BlockingClientCall<?, StackStatusMessage> call;
-    private Optional<BackOff> broken = Optional.empty();
+    private final Reconnection reconnection = new Reconnection();
 
     StackFeed(ControlGrpc.ControlBlockingV2Stub stub, WatchStackRequest request) {
         this.stub = stub;
@@ -38,7 +38,7 @@ public final class StackFeed implements AutoCloseable {
             try {
                 StackStatusMessage message = call.read(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
                 if (message != null) {
-                    broken = Optional.empty();
+                    reconnection.succeeded();
                     return Optional.of(ResponseMessages.status(message));
                 }
                 again(new ClusterException(ClusterException.Reason.TRY_AGAIN, "the daemon closed the connection"));
@@ -53,14 +53,7 @@ public final class StackFeed implements AutoCloseable {
     }
 
     private void again(ClusterException failure) throws ClusterException, InterruptedException {
-        if (failure.reason() != ClusterException.Reason.TRY_AGAIN) {
-            throw failure;
-        }
-        var backOff = broken.orElseGet(() -> new BackOff(Limits.RECONNECT));
-        broken = Optional.of(backOff);
-        if (!backOff.pause()) {
-            throw failure;
-        }
+        reconnection.pauseAfter(failure);
         call = stub.watchStack(request);
     }
 

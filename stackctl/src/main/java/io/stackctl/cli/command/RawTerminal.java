@@ -1,8 +1,15 @@
 package io.stackctl.cli.command;
 
 import io.stackctl.cli.client.RemoteCommand.Size;
+import java.io.File;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Puts the user's terminal in raw mode for a remote process: every key, including Ctrl-C, is forwarded immediately, and
@@ -18,13 +25,13 @@ public final class RawTerminal implements AutoCloseable {
 
     /** Returns empty if there is no terminal. */
     public static Optional<RawTerminal> enter() {
-        var before = Stty.run(Limits.TERMINAL_CHANGE, "-g");
+        var before = stty(Limits.TERMINAL_CHANGE, "-g");
         if (before.isEmpty()) {
             return Optional.empty();
         }
         var raw = new RawTerminal(before.get());
         Runtime.getRuntime().addShutdownHook(raw.atEnd);
-        if (Stty.run(Limits.TERMINAL_CHANGE, "raw", "-echo").isEmpty()) {
+        if (stty(Limits.TERMINAL_CHANGE, "raw", "-echo").isEmpty()) {
             raw.close();
             return Optional.empty();
         }
@@ -33,7 +40,7 @@ public final class RawTerminal implements AutoCloseable {
 
     /** Returns the rows and columns, or empty if they are unknown. */
     public static Optional<Size> size() {
-        return Stty.run(Limits.WIDTH_ANSWER, "size")
+        return stty(Limits.WIDTH_ANSWER, "size")
                 .filter(size -> size.matches("[1-9]\\d{0,4} [1-9]\\d{0,4}"))
                 .map(size -> size.split(" ", -1))
                 .map(size -> new Size(Integer.parseInt(size[0]), Integer.parseInt(size[1])));
@@ -58,7 +65,7 @@ public final class RawTerminal implements AutoCloseable {
     }
 
     private void restore() {
-        var _ = Stty.run(Limits.TERMINAL_CHANGE, before);
+        var _ = stty(Limits.TERMINAL_CHANGE, before);
     }
 
     @Override
@@ -68,6 +75,29 @@ public final class RawTerminal implements AutoCloseable {
             Runtime.getRuntime().removeShutdownHook(atEnd);
         } catch (IllegalStateException ending) {
             // The JVM is already shutting down, so the hook runs anyway.
+        }
+    }
+
+    /** Returns the output of {@code stty}; empty if there is no terminal or no {@code stty}. */
+    private static Optional<String> stty(Duration limit, String... arguments) {
+        var command = new ArrayList<>(List.of("stty"));
+        command.addAll(List.of(arguments));
+        try {
+            var stty = new ProcessBuilder(command)
+                    .redirectInput(new File("/dev/tty"))
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            if (!stty.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                stty.destroyForcibly();
+                return Optional.empty();
+            }
+            var text = new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
+            return stty.exitValue() == 0 ? Optional.of(text) : Optional.empty();
+        } catch (IOException none) {
+            return Optional.empty();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -52,23 +53,8 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
             description = "Do not allocate a pseudo-TTY (overrides -t)")
     private boolean noTerminal;
 
-    @Option(
-            names = {"-e", "--env"},
-            paramLabel = "NAME=VALUE",
-            description = "Set an environment variable; NAME alone takes the value from the local environment")
-    private List<String> environment = List.of();
-
-    @Option(
-            names = {"-u", "--user"},
-            paramLabel = "USER",
-            description = "User to run the command as (USER or USER:GROUP)")
-    private String user = "";
-
-    @Option(
-            names = {"-w", "--workdir"},
-            paramLabel = "DIRECTORY",
-            description = "Working directory inside the container")
-    private String directory = "";
+    @Mixin
+    private final ProcessOptions process = new ProcessOptions();
 
     @Option(names = "--privileged", description = "Give the command extended privileges")
     private boolean privileged;
@@ -109,8 +95,9 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
     }
 
     private RemoteCommand.Order order(String task, List<String> program) {
-        var variables = LocalVariables.of(environment, context.environment());
+        var variables = LocalVariables.of(process.environment, context.environment());
         var size = terminal && !noTerminal ? Optional.of(TerminalSession.size()) : Optional.<Size>empty();
-        return new RemoteCommand.Order(task, program, variables, user, directory, size, interactive, privileged);
+        return new RemoteCommand.Order(
+                task, program, variables, process.user, process.directory, size, interactive, privileged);
     }
 }

@@ -28,6 +28,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -80,23 +81,8 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
             description = "Name of the one-off service (default: a generated name)")
     private String name = "";
 
-    @Option(
-            names = {"-e", "--env"},
-            paramLabel = "NAME=VALUE",
-            description = "Set an environment variable; NAME alone takes the value from the local environment")
-    private List<String> environment = List.of();
-
-    @Option(
-            names = {"-u", "--user"},
-            paramLabel = "USER",
-            description = "User to run the command as (USER or USER:GROUP)")
-    private String user = "";
-
-    @Option(
-            names = {"-w", "--workdir"},
-            paramLabel = "DIRECTORY",
-            description = "Working directory inside the container")
-    private String directory = "";
+    @Mixin
+    private final ProcessOptions process = new ProcessOptions();
 
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to swarm agents")
     private boolean registryAuth;
@@ -120,9 +106,9 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                     .findFirst();
             var changes = new OneOffTask.Changes(
                     ContainerArguments.withoutSeparator(command),
-                    LocalVariables.of(environment, context.environment()),
-                    user,
-                    directory);
+                    LocalVariables.of(process.environment, context.environment()),
+                    process.user,
+                    process.directory);
             if (service.isEmpty()) {
                 checkImage(client);
             }

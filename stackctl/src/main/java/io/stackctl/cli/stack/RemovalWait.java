@@ -11,10 +11,10 @@ import io.stackctl.cli.output.Durations;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.StackView;
+import io.stackctl.cli.wait.Countdown;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Revision;
 import io.stackctl.view.StackPhase;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,12 +23,13 @@ public final class RemovalWait {
     private final CommandContext context;
     private final ClusterClient client;
     private final WaitOptions options;
-    private final long started = System.nanoTime();
+    private final Countdown countdown;
 
     public RemovalWait(CommandContext context, ClusterClient client, WaitOptions options) {
         this.context = context;
         this.client = client;
         this.options = options;
+        this.countdown = new Countdown(options.limit());
     }
 
     public ExitCode run(List<String> stacks, Revision revision) throws ClusterException, InterruptedException {
@@ -51,15 +52,13 @@ public final class RemovalWait {
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
         while (true) {
-            Optional<Duration> left = timeLeft();
-            if (left.filter(Duration::isZero).isPresent()) {
+            var left = countdown.left();
+            if (countdown.expired()) {
                 context.tell("timeout after " + Durations.brief(options.timeout) + ": stack " + stack
                         + " is still being removed; the removal continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
-            Duration wait =
-                    left.filter(rest -> rest.compareTo(printer.interval()) < 0).orElse(printer.interval());
-            Optional<StackStatus> status = feed.next(wait);
+            Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
             if (status.isEmpty()) {
                 printer.tick(context.clock().instant(), left);
                 continue;
@@ -96,12 +95,5 @@ public final class RemovalWait {
                 .err()
                 .println("\ninterrupted: the removal of " + stack
                         + " continues in the cluster. Wait for it again with: stackctl rm " + stack);
-    }
-
-    private Optional<Duration> timeLeft() {
-        return options.limit().map(all -> {
-            Duration left = all.minusNanos(System.nanoTime() - started);
-            return left.isNegative() ? Duration.ZERO : left;
-        });
     }
 }

@@ -13,9 +13,9 @@ import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.StackView;
 import io.stackctl.cli.wait.Awaited;
+import io.stackctl.cli.wait.Countdown;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.cluster.Revision;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,12 +26,13 @@ final class StopWait {
     private final CommandContext context;
     private final ClusterClient client;
     private final WaitOptions options;
-    private final long started = System.nanoTime();
+    private final Countdown countdown;
 
     StopWait(CommandContext context, ClusterClient client, WaitOptions options) {
         this.context = context;
         this.client = client;
         this.options = options;
+        this.countdown = new Countdown(options.limit());
     }
 
     ExitCode run(Awaited stopped, Revision revision) throws ClusterException, InterruptedException {
@@ -48,16 +49,14 @@ final class StopWait {
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
         while (true) {
-            Optional<Duration> left = timeLeft();
-            if (left.filter(Duration::isZero).isPresent()) {
+            var left = countdown.left();
+            if (countdown.expired()) {
                 context.tell("timeout after " + Durations.brief(options.timeout) + ": tasks of " + stopped.name()
                         + " are still running; the cluster continues to stop them. Check progress with: "
                         + stopped.follow());
                 return ExitCode.TIMEOUT;
             }
-            Duration wait =
-                    left.filter(rest -> rest.compareTo(printer.interval()) < 0).orElse(printer.interval());
-            Optional<StackStatus> status = feed.next(wait);
+            Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
             if (status.isEmpty()) {
                 printer.tick(context.clock().instant(), left);
                 continue;
@@ -100,12 +99,5 @@ final class StopWait {
                 .err()
                 .println("\ninterrupted: the cluster continues to stop the tasks of " + stopped.name()
                         + ". Check progress with: " + stopped.follow());
-    }
-
-    private Optional<Duration> timeLeft() {
-        return options.limit().map(all -> {
-            Duration left = all.minusNanos(System.nanoTime() - started);
-            return left.isNegative() ? Duration.ZERO : left;
-        });
     }
 }

@@ -7,6 +7,10 @@ import io.stackctl.cli.client.SwarmClient;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.Limits;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 
 /** Waits for a root CA rotation to complete and prints its progress. */
@@ -36,7 +40,7 @@ final class RotationWait {
                 return ended(desired, refused);
             }
             if (told.isEmpty()) {
-                tell("desired root digest: " + RootDigest.of(cluster.desiredRoot()));
+                tell("desired root digest: " + digest(cluster.desiredRoot()));
             }
             desired = cluster.desiredRoot();
             if (!cluster.rotating()) {
@@ -67,6 +71,16 @@ final class RotationWait {
     private void tell(String line) {
         if (!quiet) {
             context.tell(line);
+        }
+    }
+
+    /** The digest as in join tokens. {@code pem} must be exactly the text that managers return. */
+    private static String digest(String pem) {
+        try {
+            var digest = MessageDigest.getInstance("SHA-256").digest(pem.getBytes(StandardCharsets.UTF_8));
+            return "sha256:" + HexFormat.of().formatHex(digest);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

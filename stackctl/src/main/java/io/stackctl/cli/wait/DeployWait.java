@@ -33,7 +33,7 @@ public final class DeployWait {
     private final ProgressPrinter printer;
     private final FailureLogs logs;
     private final Optional<Duration> limit;
-    private final long started = System.nanoTime();
+    private final Countdown countdown;
     private final Map<String, Integer> failures = new HashMap<>();
     private Optional<StackStatus> last = Optional.empty();
 
@@ -50,6 +50,7 @@ public final class DeployWait {
         this.expected = expected;
         this.printer = printer;
         this.limit = limit;
+        this.countdown = new Countdown(limit);
         this.logs = new FailureLogs(client);
     }
 
@@ -65,15 +66,12 @@ public final class DeployWait {
 
     private ExitCode follow(StackFeed feed) throws ClusterException, InterruptedException {
         while (true) {
-            Optional<Duration> left = timeLeft();
-            if (left.filter(Duration::isZero).isPresent()) {
+            if (countdown.expired()) {
                 return firstState(feed).orElseGet(this::timedOut);
             }
-            Duration wait =
-                    left.filter(rest -> rest.compareTo(printer.interval()) < 0).orElse(printer.interval());
-            Optional<StackStatus> status = feed.next(wait);
+            Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
             if (status.isEmpty()) {
-                printer.tick(context.clock().instant(), timeLeft());
+                printer.tick(context.clock().instant(), countdown.left());
                 continue;
             }
             Optional<ExitCode> end = take(status.get());
@@ -98,7 +96,7 @@ public final class DeployWait {
         }
         List<ProgressEvent> events = awaited.events(last, status, expected);
         last = Optional.of(status);
-        printer.show(awaited.view(status, expected), events, context.clock().instant(), timeLeft());
+        printer.show(awaited.view(status, expected), events, context.clock().instant(), countdown.left());
         for (ProgressEvent event : events) {
             if (event.failed().isPresent()
                     && failures.merge(event.service(), 1, Integer::sum) <= Limits.FAILURES_OF_SERVICE) {
@@ -126,7 +124,7 @@ public final class DeployWait {
 
     private ExitCode converged() {
         if (expected.changed()) {
-            say(awaited.converged(Duration.ofNanos(System.nanoTime() - started)));
+            say(awaited.converged(countdown.elapsed()));
         } else {
             say(Expectation.unchanged(expected.unchecked()));
         }
@@ -184,12 +182,5 @@ public final class DeployWait {
     private void over(String why) {
         printer.over(Optional.of(why));
         context.workflow().ifPresent(commands -> commands.annotate("error", Optional.empty(), awaited.name(), why));
-    }
-
-    private Optional<Duration> timeLeft() {
-        return limit.map(all -> {
-            Duration left = all.minusNanos(System.nanoTime() - started);
-            return left.isNegative() ? Duration.ZERO : left;
-        });
     }
 }

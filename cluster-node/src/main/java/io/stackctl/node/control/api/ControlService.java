@@ -5,6 +5,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Revision;
 import io.stackctl.node.control.leader.Forwarding;
 import io.stackctl.node.control.leader.LeaderAddress;
 import io.stackctl.node.control.leader.ReachableManagers;
@@ -16,6 +17,7 @@ import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.wire.proto.AwaitRevisionReply;
 import io.stackctl.wire.proto.AwaitRevisionRequest;
@@ -249,7 +251,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void awaitRevision(AwaitRevisionRequest message, StreamObserver<AwaitRevisionReply> observer) {
-        Replies.answer(observer, () -> RevisionLongPoll.await(publisher, message));
+        Replies.answer(observer, () -> newerRevision(message));
     }
 
     @Override
@@ -403,5 +405,13 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     private Listings listings() {
         return Listings.of(publisher.state(), publisher.quarantines());
+    }
+
+    /** Long poll for a newer revision, so that a client refreshes its display only when the cluster has changed. */
+    private AwaitRevisionReply newerRevision(AwaitRevisionRequest message) throws InterruptedException {
+        var newest = publisher.after(new Revision(message.getKnown()), PollIntervals.NEWS);
+        return AwaitRevisionReply.newBuilder()
+                .setRevision(newest.state().revision().value())
+                .build();
     }
 }

@@ -2,9 +2,13 @@ package io.stackctl.node.control.api;
 
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Phase;
+import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.PlanRefusals;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.plan.ObjectKind;
+import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Planned;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.wire.DecodeException;
@@ -12,9 +16,14 @@ import io.stackctl.wire.PlanCodec;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.PlanMessage;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Builds the responses to deploy, rollback and plan requests. */
 final class DeployReplies {
+    /** Maximum warnings per deploy; more would drown out the deploy's own output. */
+    private static final int MAX_TASK_WARNINGS = 20;
+
     private DeployReplies() {}
 
     /**
@@ -26,7 +35,7 @@ final class DeployReplies {
             StackRequests.Deployed deployed, String stack, UncheckedImages unchecked, ClusterState after) {
         var reply =
                 reply(deployed).toBuilder().addAllWarnings(unchecked.warnings()).addAllUnchecked(unchecked.services());
-        deployed.plan().ifPresent(plan -> reply.addAllWarnings(UnchangedTaskWarnings.warnings(after, plan)));
+        deployed.plan().ifPresent(plan -> reply.addAllWarnings(unchangedTaskWarnings(after, plan)));
         DataPathWarning.warning(after, stack).ifPresent(reply::addWarnings);
         return reply.build();
     }
@@ -66,7 +75,7 @@ final class DeployReplies {
         return PlanCodec.toMessage(plan).toBuilder()
                 .addAllWarnings(unchecked.warnings())
                 .addAllWarnings(plan.warnings())
-                .addAllWarnings(UnchangedTaskWarnings.warnings(now, plan))
+                .addAllWarnings(unchangedTaskWarnings(now, plan))
                 .addAllUnchecked(unchecked.services())
                 .build();
     }
@@ -76,5 +85,28 @@ final class DeployReplies {
             case Planned.Accepted(var plan) -> plan;
             case Planned.Refused(var reasons) -> throw Replies.refused(PlanRefusals.refusal(reasons));
         };
+    }
+
+    /**
+     * The warnings of tasks that a deploy leaves unchanged, such as an image that was rebuilt under the same name. New
+     * tasks report their own warnings as they start.
+     */
+    private static List<String> unchangedTaskWarnings(ClusterState state, StackPlan plan) {
+        return plan.steps().stream()
+                .filter(step ->
+                        step instanceof PlanStep.Keep(var subject, var _) && subject.kind() == ObjectKind.SERVICE)
+                .map(step -> step.subject().name())
+                .flatMap(service -> unchangedTaskWarnings(state, service))
+                .distinct()
+                .limit(MAX_TASK_WARNINGS)
+                .toList();
+    }
+
+    private static Stream<String> unchangedTaskWarnings(ClusterState state, String service) {
+        return Lookup.named(state, service).stream()
+                .flatMap(live -> state.tasks().of(live.id()).values())
+                .filter(task -> task.alive() && task.phase() == Phase.RUNNING)
+                .flatMap(task -> task.status().warnings().stream())
+                .map(text -> "service " + service + ": " + text);
     }
 }

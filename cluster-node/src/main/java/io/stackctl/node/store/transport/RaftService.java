@@ -1,7 +1,9 @@
 package io.stackctl.node.store.transport;
 
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RaftServerService;
+import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
@@ -196,5 +198,24 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         return Status.INVALID_ARGUMENT
                 .withDescription("cannot parse the message: " + cause.getMessage())
                 .asException();
+    }
+
+    /** Sends a reply to a caller. {@code from} is the caller's name, for jraft's log messages. */
+    private record Reply(Consumer<Message> replies, String from) implements RpcContext {
+        @Override
+        public void sendResponse(Object reply) {
+            replies.accept((Message) reply);
+        }
+
+        /** jraft orders its requests by connection, but here the stream provides the order. */
+        @Override
+        public @Nullable Connection getConnection() {
+            return null;
+        }
+
+        @Override
+        public String getRemoteAddress() {
+            return from;
+        }
     }
 }
