@@ -9,6 +9,12 @@ import tools.jackson.databind.node.ObjectNode;
 final class JsonFields {
     private JsonFields() {}
 
+    static void keepIf(ObjectNode body, String name, boolean keep) {
+        if (!keep) {
+            body.remove(name);
+        }
+    }
+
     static void text(ObjectNode body, String name, String value) {
         if (!value.isEmpty()) {
             body.put(name, value);

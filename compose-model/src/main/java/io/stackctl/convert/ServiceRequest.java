@@ -1,115 +1,121 @@
 package io.stackctl.convert;
 
+import io.stackctl.cluster.Network;
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.compose.LegacyRestart;
 import io.stackctl.compose.Reading;
+import io.stackctl.compose.RestartConditions;
 import io.stackctl.compose.model.Deploy;
 import io.stackctl.compose.model.Located;
 import io.stackctl.compose.model.Port;
 import io.stackctl.compose.model.Service;
-import io.stackctl.spec.Mode;
+import io.stackctl.inspect.DefaultValues;
+import io.stackctl.inspect.KnownObjects;
+import io.stackctl.inspect.SpecDetails;
+import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.template.Json;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Builds the request that creates one service. */
+/**
+ * Builds the request that creates one service: the JSON of its spec, without the defaults that the file does not specify
+ * and with the file's spelling.
+ */
 final class ServiceRequest {
+    static final String CONFIG_ID = "config-id-";
+
+    /** IDs are assigned by a cluster, so placeholders derived from the names are used instead. */
+    private static final KnownObjects PLACEHOLDERS = new KnownObjects() {
+        @Override
+        public Optional<Network> network(String name) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Network> network(NetworkId id) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<String> secret(FileReference file) {
+            return Optional.of("secret-id-" + file.name());
+        }
+
+        @Override
+        public Optional<String> config(FileReference file) {
+            return Optional.of(CONFIG_ID + file.name());
+        }
+    };
+
     private final ServiceSpec spec;
     private final Service written;
-    private final UnaryOperator<String> configNames;
     private final Deploy deploy;
 
-    private ServiceRequest(ServiceSpec spec, Service written, UnaryOperator<String> configNames) {
+    private ServiceRequest(ServiceSpec spec, Service written) {
         this.spec = spec;
         this.written = written;
-        this.configNames = configNames;
         this.deploy = written.deploy();
     }
 
     /** @param configNames maps a config's key in the file to its name in the cluster */
     static ObjectNode of(ServiceSpec spec, Service written, UnaryOperator<String> configNames, Reading reading) {
-        ObjectNode body = new ServiceRequest(spec, written, configNames).body();
-        if (reading == Reading.OURS) {
-            RequestAdditions.add(body, spec, written);
-        }
+        String json = Json.compact(SpecDetails.json(spec, PLACEHOLDERS, DefaultValues.SHOWN));
+        ObjectNode body = (ObjectNode) JsonMapper.shared().readTree(json);
+        ObjectNode container = body.withObject("/TaskTemplate/ContainerSpec");
+        ContainerRequestBody.adjust(container, spec.container(), written, configNames, reading);
+        new ServiceRequest(spec, written).adjust(body, reading);
         return body;
     }
 
-    private ObjectNode body() {
-        ObjectNode body = JsonNodeFactory.instance.objectNode();
-        body.put("Name", spec.name());
-        JsonFields.pairs(body, "Labels", spec.labels());
-        ObjectNode task = body.putObject("TaskTemplate");
-        task.set("ContainerSpec", ContainerRequestBody.of(spec.container(), written, configNames));
-        task.set("Resources", resources());
+    private void adjust(ObjectNode body, Reading reading) {
+        ObjectNode task = body.withObjectProperty("TaskTemplate");
+        task.remove(List.of("Runtime", "RestartPolicy"));
+        resources(task.withObjectProperty("Resources"));
         restart(task);
-        task.set("Placement", placement());
         networks(task);
-        spec.container().logDriver().ifPresent(driver -> {
-            ObjectNode log = task.putObject("LogDriver");
-            JsonFields.text(log, "Name", driver.name());
-            JsonFields.pairs(log, "Options", driver.options());
-        });
-        task.put("ForceUpdate", spec.forceUpdate());
-        body.set("Mode", mode());
+        ObjectNode placement = task.withObjectProperty("Placement");
+        JsonFields.texts(
+                placement,
+                "Constraints",
+                deploy.placement().constraints().stream().map(Located::value).toList());
+        JsonFields.keepIf(placement, "Platforms", reading == Reading.OURS);
+        if (reading == Reading.OURS) {
+            deploy.restartPolicy()
+                    .flatMap(Deploy.RestartPolicy::condition)
+                    .map(RestartConditions::canonical)
+                    .ifPresent(condition ->
+                            task.withObjectProperty("RestartPolicy").put("Condition", condition.value()));
+        }
+        if (deploy.replicas().isEmpty()) {
+            body.path("Mode").forEach(mode -> ((ObjectNode) mode).removeAll());
+        }
+        body.remove(List.of("UpdateConfig", "RollbackConfig", "EndpointSpec"));
         deploy.update().ifPresent(update -> body.set("UpdateConfig", rollout(spec.update(), update)));
         deploy.rollback().ifPresent(rollback -> body.set("RollbackConfig", rollout(spec.rollback(), rollback)));
         body.set("EndpointSpec", endpoint());
-        return body;
     }
 
-    private ObjectNode mode() {
-        ObjectNode mode = JsonNodeFactory.instance.objectNode();
-        boolean counted = deploy.replicas().isPresent();
-        switch (spec.mode()) {
-            case Mode.Replicated(var replicas) -> {
-                ObjectNode replicated = mode.putObject("Replicated");
-                if (counted) {
-                    replicated.put("Replicas", replicas);
-                }
-            }
-            case Mode.Global() -> mode.putObject("Global");
-            case Mode.ReplicatedJob(var concurrent, var completions) -> {
-                ObjectNode job = mode.putObject("ReplicatedJob");
-                if (counted) {
-                    job.put("MaxConcurrent", concurrent).put("TotalCompletions", completions);
-                }
-            }
-            case Mode.GlobalJob() -> mode.putObject("GlobalJob");
-        }
-        return mode;
-    }
-
-    private ObjectNode resources() {
-        ObjectNode resources = JsonNodeFactory.instance.objectNode();
-        deploy.limits().ifPresent(_ -> {
-            ObjectNode limits = resources.putObject("Limits");
-            JsonFields.number(limits, "NanoCPUs", spec.resources().limit().nanoCpus());
-            JsonFields.number(limits, "MemoryBytes", spec.resources().limit().memoryBytes());
-            JsonFields.number(limits, "Pids", spec.resources().limit().pids());
+    private void resources(ObjectNode resources) {
+        JsonFields.keepIf(resources, "Limits", deploy.limits().isPresent());
+        JsonFields.keepIf(resources, "Reservations", deploy.reservations().isPresent());
+        deploy.reservations().filter(given -> !given.generic().isEmpty()).ifPresent(given -> {
+            ArrayNode generic = resources.withObjectProperty("Reservations").putArray("GenericResources");
+            given.generic()
+                    .forEach(resource -> generic.addObject()
+                            .putObject("DiscreteResourceSpec")
+                            .put("Kind", resource.kind())
+                            .put("Value", resource.value()));
         });
-        deploy.reservations().ifPresent(given -> {
-            ObjectNode reservations = resources.putObject("Reservations");
-            JsonFields.number(
-                    reservations, "NanoCPUs", spec.resources().reservation().nanoCpus());
-            JsonFields.number(
-                    reservations, "MemoryBytes", spec.resources().reservation().memoryBytes());
-            if (!given.generic().isEmpty()) {
-                ArrayNode generic = reservations.putArray("GenericResources");
-                given.generic()
-                        .forEach(resource -> generic.addObject()
-                                .putObject("DiscreteResourceSpec")
-                                .put("Kind", resource.kind())
-                                .put("Value", resource.value()));
-            }
-        });
-        return resources;
     }
 
     /** {@code restart: no} sends nothing, so the manager's default applies. */
@@ -129,28 +135,11 @@ final class ServiceRequest {
                 .flatMap(LegacyRestart::condition)
                 .ifPresent(condition -> {
                     ObjectNode body = task.putObject("RestartPolicy");
-                    body.put("Condition", word(condition));
+                    body.put("Condition", SpecDetails.word(condition));
                     if (condition == Restart.Condition.ON_FAILURE) {
                         body.put("MaxAttempts", restart.maxAttempts());
                     }
                 });
-    }
-
-    private ObjectNode placement() {
-        ObjectNode placement = JsonNodeFactory.instance.objectNode();
-        JsonFields.texts(
-                placement,
-                "Constraints",
-                deploy.placement().constraints().stream().map(Located::value).toList());
-        if (!spec.placement().preferences().isEmpty()) {
-            ArrayNode preferences = placement.putArray("Preferences");
-            spec.placement()
-                    .preferences()
-                    .forEach(spread ->
-                            preferences.addObject().putObject("Spread").put("SpreadDescriptor", spread));
-        }
-        JsonFields.number(placement, "MaxReplicas", spec.placement().maxReplicasPerNode());
-        return placement;
     }
 
     private void networks(ObjectNode task) {
@@ -201,9 +190,5 @@ final class ServiceRequest {
             });
         }
         return endpoint;
-    }
-
-    private static String word(Restart.Condition condition) {
-        return condition.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -1,68 +1,133 @@
 package io.stackctl.inspect;
 
+import static io.stackctl.template.Shape.Struct.EMPTY;
+
 import io.stackctl.spec.Command;
-import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
 import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.MountSpec.Bind;
+import io.stackctl.spec.MountSpec.Driver;
+import io.stackctl.spec.MountSpec.Tmpfs;
+import io.stackctl.spec.MountSpec.Volume;
+import io.stackctl.spec.Naming;
 import io.stackctl.spec.Privileges;
+import io.stackctl.spec.Privileges.Ulimit;
+import io.stackctl.template.Shape;
 import io.stackctl.template.Value;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Renders a container spec in Engine API format. */
+/** Declares the Engine API format of a container spec. Inspect, its templates and {@code stackctl convert} all use it. */
 public final class ContainerDetails {
+    private static final JsonType<Command> COMMAND = new JsonType<Command>()
+            .texts("Command", Command::entrypoint)
+            .texts("Args", Command::arguments)
+            .texts("Env", Command::environment)
+            .optionalText("Dir", Command::workingDirectory)
+            .optionalText("User", Command::user)
+            .texts("Groups", Command::groups)
+            .flag("TTY", Command::tty)
+            .flag("OpenStdin", Command::openStdin)
+            .value("Init", Shape.Scalar.FLAG, command -> command.init().map(Value::of));
+
+    private static final JsonType<Naming> DNS = new JsonType<Naming>()
+            .texts("Nameservers", Naming::validServers)
+            .texts("Search", Naming::search)
+            .texts("Options", Naming::options);
+
+    private static final JsonType<Naming> NAMING = new JsonType<Naming>()
+            .optionalText("Hostname", Naming::hostname)
+            .texts(
+                    "Hosts",
+                    naming -> naming.hosts().stream()
+                            .map(host -> host.address() + " " + host.name())
+                            .toList())
+            .object("DNSConfig", DNS, naming -> naming);
+
+    private static final JsonType<Healthcheck> HEALTHCHECK = new JsonType<Healthcheck>()
+            .texts("Test", Healthcheck::test)
+            .time("Interval", Healthcheck::interval)
+            .time("Timeout", Healthcheck::timeout)
+            .time("StartPeriod", Healthcheck::startPeriod)
+            .time("StartInterval", Healthcheck::startInterval)
+            .number("Retries", check -> check.retries().orElse(0));
+
+    private static final JsonType<Bind> BIND = new JsonType<Bind>()
+            .optionalText("Propagation", Bind::propagation)
+            .flag("CreateMountpoint", Bind::createSource)
+            .unwritten(EMPTY.flags("NonRecursive", "ReadOnlyNonRecursive", "ReadOnlyForceRecursive"));
+
+    private static final JsonType<Driver> DRIVER =
+            new JsonType<Driver>().text("Name", Driver::name).pairs("Options", Driver::options);
+
+    private static final JsonType<Volume> VOLUME = new JsonType<Volume>()
+            .flag("NoCopy", Volume::noCopy)
+            .optionalText("Subpath", Volume::subpath)
+            .pairs("Labels", Volume::labels)
+            .optionalObject("DriverConfig", DRIVER, Volume::driver);
+
+    private static final JsonType<Tmpfs> TMPFS = new JsonType<Tmpfs>()
+            .number("SizeBytes", Tmpfs::sizeBytes)
+            .number("Mode", tmpfs -> tmpfs.mode().orElse(0));
+
+    private static final JsonType<MountSpec> MOUNT = new JsonType<MountSpec>()
+            .text("Type", ContainerDetails::type)
+            .text("Source", ContainerDetails::source)
+            .text("Target", MountSpec::target)
+            .flag("ReadOnly", MountSpec::readOnly)
+            .optionalObject("BindOptions", BIND, ContainerDetails::bindOptions)
+            .optionalObject("VolumeOptions", VOLUME, JsonType.is(Volume.class))
+            .optionalObject("TmpfsOptions", TMPFS, JsonType.is(Tmpfs.class))
+            .unwritten(EMPTY.texts("Consistency").with(EMPTY.texts("Subpath"), "ImageOptions"));
+
+    private static final JsonType<FileReference> FILE = new JsonType<FileReference>()
+            .text("Name", FileReference::target)
+            .text("UID", FileReference::uid)
+            .text("GID", FileReference::gid)
+            .numberOrZero("Mode", FileReference::mode);
+
+    private static final JsonType<Ulimit> ULIMIT = new JsonType<Ulimit>()
+            .text("Name", Ulimit::name)
+            .numberOrZero("Hard", Ulimit::hard)
+            .numberOrZero("Soft", Ulimit::soft);
+
+    private static final Shape.Struct SECURITY = EMPTY.with(EMPTY.texts("Config", "File", "Registry"), "CredentialSpec")
+            .with(EMPTY.flags("Disable").texts("User", "Role", "Type", "Level"), "SELinuxContext")
+            .with(EMPTY.texts("Mode", "Profile"), "Seccomp")
+            .with(EMPTY.texts("Mode"), "AppArmor")
+            .flags("NoNewPrivileges");
+
+    private static final JsonType<Privileges> PRIVILEGES = new JsonType<Privileges>()
+            .flag("ReadOnly", Privileges::readOnlyRoot)
+            .text("Isolation", privileges -> privileges.isolation().orElse("default"))
+            .pairs("Sysctls", Privileges::sysctls)
+            .texts("CapabilityAdd", Privileges::capabilitiesAdded)
+            .texts("CapabilityDrop", Privileges::capabilitiesDropped)
+            .number("OomScoreAdj", privileges -> privileges.oomScoreAdjustment().orElse(0))
+            .flag("Privileged", Privileges::privileged)
+            .texts("SecurityOpt", Privileges::securityOptions)
+            .objects("Ulimits", ULIMIT, Privileges::ulimits)
+            .unwritten(EMPTY.with(SECURITY, "Privileges"));
+
+    static final JsonType<SpecDetails.View> CONTAINER = new JsonType<SpecDetails.View>()
+            .text("Image", view -> view.container().image())
+            .pairs("Labels", view -> view.container().labels())
+            .inline(COMMAND, view -> view.container().command())
+            .inline(NAMING, view -> view.container().naming())
+            .optionalText("StopSignal", view -> view.container().stopSignal())
+            .time("StopGracePeriod", view -> view.shown(view.container().stopGrace(), Defaults.STOP_GRACE))
+            .optionalObject("Healthcheck", HEALTHCHECK, view -> view.container().healthcheck())
+            .objects("Mounts", MOUNT, view -> view.container().mounts())
+            .objects("Secrets", file("Secret"), view -> files(view.container().secrets(), view.known()::secret))
+            .objects("Configs", file("Config"), view -> files(view.container().configs(), view.known()::config))
+            .inline(PRIVILEGES, view -> view.container().privileges());
+
+    private record File(FileReference reference, Optional<String> id) {}
+
     private ContainerDetails() {}
-
-    static Fields of(ContainerSpec spec, KnownObjects known, DefaultValues defaults) {
-        var fields = new Fields().text("Image", spec.image()).pairs("Labels", spec.labels());
-        command(fields, spec.command());
-        var naming = spec.naming();
-        fields.text("Hostname", naming.hostname());
-        fields.texts(
-                "Hosts",
-                naming.hosts().stream()
-                        .map(host -> host.address() + " " + host.name())
-                        .toList());
-        fields.object(
-                "DNSConfig",
-                new Fields()
-                        .texts("Nameservers", naming.validServers())
-                        .texts("Search", naming.search())
-                        .texts("Options", naming.options()));
-        fields.text("StopSignal", spec.stopSignal());
-        if (defaults == DefaultValues.SHOWN || !spec.stopGrace().equals(Defaults.STOP_GRACE)) {
-            fields.put("StopGracePeriod", Value.of(spec.stopGrace().toNanos()));
-        }
-        spec.healthcheck().ifPresent(check -> fields.object("Healthcheck", healthcheck(check)));
-        fields.objects("Mounts", spec.mounts(), ContainerDetails::mount);
-        fields.objects("Secrets", spec.secrets(), file -> file(file, "Secret", known.secret(file)));
-        fields.objects("Configs", spec.configs(), file -> file(file, "Config", known.config(file)));
-        privileges(fields, spec.privileges());
-        return fields;
-    }
-
-    private static void command(Fields fields, Command command) {
-        fields.texts("Command", command.entrypoint())
-                .texts("Args", command.arguments())
-                .texts("Env", command.environment())
-                .text("Dir", command.workingDirectory())
-                .text("User", command.user())
-                .texts("Groups", command.groups())
-                .flag("TTY", command.tty())
-                .flag("OpenStdin", command.openStdin());
-        command.init().ifPresent(init -> fields.put("Init", Value.of(init)));
-    }
-
-    private static Fields healthcheck(Healthcheck check) {
-        return new Fields()
-                .texts("Test", check.test())
-                .time("Interval", check.interval())
-                .time("Timeout", check.timeout())
-                .time("StartPeriod", check.startPeriod())
-                .time("StartInterval", check.startInterval())
-                .number("Retries", check.retries().orElse(0));
-    }
 
     public static String type(MountSpec mount) {
         return switch (mount) {
@@ -82,76 +147,26 @@ public final class ContainerDetails {
         };
     }
 
-    private static Fields mount(MountSpec mount) {
-        var fields = new Fields()
-                .text("Type", type(mount))
-                .text("Source", source(mount))
-                .text("Target", mount.target())
-                .flag("ReadOnly", mount.readOnly());
-        switch (mount) {
-            case MountSpec.Bind bind -> {
-                if (bind.propagation().isPresent() || bind.createSource()) {
-                    fields.object(
-                            "BindOptions",
-                            new Fields()
-                                    .text("Propagation", bind.propagation())
-                                    .flag("CreateMountpoint", bind.createSource()));
-                }
-            }
-            case MountSpec.Volume volume -> fields.object("VolumeOptions", volume(volume));
-            case MountSpec.Tmpfs tmpfs ->
-                fields.object(
-                        "TmpfsOptions",
-                        new Fields()
-                                .number("SizeBytes", tmpfs.sizeBytes())
-                                .number("Mode", tmpfs.mode().orElse(0)));
-            case MountSpec.NamedPipe _ -> {}
-        }
-        return fields;
+    private static Optional<Bind> bindOptions(MountSpec mount) {
+        return mount instanceof Bind bind && (bind.propagation().isPresent() || bind.createSource())
+                ? Optional.of(bind)
+                : Optional.empty();
     }
 
-    private static Fields volume(MountSpec.Volume volume) {
-        var options = new Fields()
-                .flag("NoCopy", volume.noCopy())
-                .text("Subpath", volume.subpath())
-                .pairs("Labels", volume.labels());
-        volume.driver()
-                .ifPresent(driver -> options.object(
-                        "DriverConfig", new Fields().text("Name", driver.name()).pairs("Options", driver.options())));
-        return options;
-    }
-
-    private static Fields file(FileReference file, String kind, Optional<String> id) {
-        return new Fields()
-                .object(
-                        "File",
-                        new Fields()
-                                .text("Name", file.target())
-                                .text("UID", file.uid())
-                                .text("GID", file.gid())
-                                .put("Mode", Value.of(file.mode())))
-                .text(kind + "ID", id)
-                .text(kind + "Name", file.name())
-                .text(
+    private static JsonType<File> file(String kind) {
+        return new JsonType<File>()
+                .object("File", FILE, File::reference)
+                .optionalText(kind + "ID", File::id)
+                .text(kind + "Name", file -> file.reference().name())
+                .optionalText(
                         "Version",
-                        id.isPresent() ? Optional.empty() : file.version().map(Object::toString));
+                        file -> file.reference()
+                                .version()
+                                .filter(_ -> file.id().isEmpty())
+                                .map(Object::toString));
     }
 
-    private static void privileges(Fields fields, Privileges privileges) {
-        fields.flag("ReadOnly", privileges.readOnlyRoot())
-                .text("Isolation", privileges.isolation().orElse("default"))
-                .pairs("Sysctls", privileges.sysctls())
-                .texts("CapabilityAdd", privileges.capabilitiesAdded())
-                .texts("CapabilityDrop", privileges.capabilitiesDropped())
-                .number("OomScoreAdj", privileges.oomScoreAdjustment().orElse(0))
-                .flag("Privileged", privileges.privileged())
-                .texts("SecurityOpt", privileges.securityOptions())
-                .objects(
-                        "Ulimits",
-                        privileges.ulimits(),
-                        limit -> new Fields()
-                                .text("Name", limit.name())
-                                .put("Hard", Value.of(limit.hard()))
-                                .put("Soft", Value.of(limit.soft())));
+    private static List<File> files(List<FileReference> references, Function<FileReference, Optional<String>> id) {
+        return references.stream().map(file -> new File(file, id.apply(file))).toList();
     }
 }

@@ -83,8 +83,8 @@ public final class ServiceDetails {
 
     private static Fields endpoint(Service service, ServiceSpec spec, SortedMap<String, String> addresses) {
         return new Fields()
-                .object("Spec", SpecDetails.endpoint(spec, spec.ports()))
-                .objects("Ports", service.ports(), SpecDetails::port)
+                .object("Spec", SpecDetails.ENDPOINT.write(spec))
+                .objects("Ports", service.ports(), SpecDetails.PORT::write)
                 .objects(
                         "VirtualIPs",
                         List.copyOf(addresses.entrySet()),

@@ -1,59 +1,183 @@
 package io.stackctl.inspect;
 
-import io.stackctl.cluster.Network;
+import static io.stackctl.template.Shape.Struct.EMPTY;
+
+import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
+import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.NetworkAttachment;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Placement;
+import io.stackctl.spec.Platform;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Resources;
+import io.stackctl.spec.Resources.Limit;
+import io.stackctl.spec.Resources.Reservation;
 import io.stackctl.spec.Restart;
 import io.stackctl.spec.Rollout;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.template.Shape;
 import io.stackctl.template.Value;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map.Entry;
+import java.util.Optional;
 
-/** Renders a service spec in Engine API format. */
+/** Declares the Engine API format of a service spec. Inspect, its templates and {@code stackctl convert} all use it. */
 public final class SpecDetails {
+    private static final JsonType<Limit> LIMIT = new JsonType<Limit>()
+            .number("NanoCPUs", Limit::nanoCpus)
+            .number("MemoryBytes", Limit::memoryBytes)
+            .number("Pids", Limit::pids);
+
+    private static final JsonType<Entry<String, Long>> DISCRETE =
+            new JsonType<Entry<String, Long>>().text("Kind", Entry::getKey).number("Value", Entry::getValue);
+
+    private static final JsonType<Entry<String, Long>> GENERIC = new JsonType<Entry<String, Long>>()
+            .unwritten(EMPTY.with(EMPTY.texts("Kind", "Value"), "NamedResourceSpec"))
+            .object("DiscreteResourceSpec", DISCRETE, entry -> entry);
+
+    private static final JsonType<Reservation> RESERVATION = new JsonType<Reservation>()
+            .number("NanoCPUs", Reservation::nanoCpus)
+            .number("MemoryBytes", Reservation::memoryBytes)
+            .objects(
+                    "GenericResources",
+                    GENERIC,
+                    all -> List.copyOf(all.generic().entrySet()));
+
+    private static final JsonType<Resources> RESOURCES = new JsonType<Resources>()
+            .object("Limits", LIMIT, Resources::limit)
+            .object("Reservations", RESERVATION, Resources::reservation);
+
+    private static final JsonType<String> PREFERENCE = new JsonType<String>()
+            .object("Spread", new JsonType<String>().text("SpreadDescriptor", label -> label), label -> label);
+
+    private static final JsonType<Platform> PLATFORM = new JsonType<Platform>()
+            .text("Architecture", Platform::architecture)
+            .text("OS", Platform::os);
+
+    private static final JsonType<Placement> PLACEMENT = new JsonType<Placement>()
+            .texts(
+                    "Constraints",
+                    all -> all.constraints().stream().map(Object::toString).toList())
+            .objects("Preferences", PREFERENCE, Placement::preferences)
+            .number("MaxReplicas", Placement::maxReplicasPerNode)
+            .objects("Platforms", PLATFORM, all -> all.platforms().isEmpty() ? all.imagePlatforms() : all.platforms());
+
+    private static final JsonType<Attachment> ATTACHMENT = new JsonType<Attachment>()
+            .text("Target", Attachment::target)
+            .texts("Aliases", attachment -> attachment.spec().aliases())
+            .pairs("DriverOpts", attachment -> attachment.spec().driverOptions());
+
+    private static final JsonType<Restart> RESTART = new JsonType<Restart>()
+            .text("Condition", restart -> word(restart.condition()))
+            .numberOrZero("Delay", restart -> restart.delay().toNanos())
+            .numberOrZero("MaxAttempts", Restart::maxAttempts)
+            .number("Window", restart -> restart.window().toNanos());
+
+    private static final JsonType<LogDriver> LOG_DRIVER =
+            new JsonType<LogDriver>().text("Name", LogDriver::name).pairs("Options", LogDriver::options);
+
+    private static final JsonType<View> TEMPLATE = new JsonType<View>()
+            .object("ContainerSpec", ContainerDetails.CONTAINER, view -> view)
+            .object("Resources", RESOURCES, view -> view.spec().resources())
+            .object("Placement", PLACEMENT, view -> view.spec().placement())
+            .objects("Networks", ATTACHMENT, View::attachments)
+            .optionalObject(
+                    "RestartPolicy", RESTART, view -> view.shown(view.spec().restart(), Defaults.RESTART))
+            .optionalObject("LogDriver", LOG_DRIVER, view -> view.container().logDriver())
+            .numberOrZero("ForceUpdate", view -> view.spec().forceUpdate())
+            .text("Runtime", _ -> "container");
+
+    private static final JsonType<Mode.Replicated> REPLICATED =
+            new JsonType<Mode.Replicated>().numberOrZero("Replicas", Mode.Replicated::replicas);
+
+    private static final JsonType<Mode.ReplicatedJob> JOB = new JsonType<Mode.ReplicatedJob>()
+            .numberOrZero("MaxConcurrent", Mode.ReplicatedJob::concurrent)
+            .numberOrZero("TotalCompletions", Mode.ReplicatedJob::completions);
+
+    private static final JsonType<Mode> MODE = new JsonType<Mode>()
+            .optionalObject("Replicated", REPLICATED, JsonType.is(Mode.Replicated.class))
+            .optionalObject("Global", new JsonType<>(), JsonType.is(Mode.Global.class))
+            .optionalObject("ReplicatedJob", JOB, JsonType.is(Mode.ReplicatedJob.class))
+            .optionalObject("GlobalJob", new JsonType<>(), JsonType.is(Mode.GlobalJob.class));
+
+    private static final JsonType<Rollout> ROLLOUT = new JsonType<Rollout>()
+            .numberOrZero("Parallelism", Rollout::parallelism)
+            .number("Delay", rollout -> rollout.delay().toNanos())
+            .text("FailureAction", rollout -> word(rollout.onFailure()))
+            .number("Monitor", rollout -> rollout.monitor().toNanos())
+            .value(
+                    "MaxFailureRatio",
+                    Shape.Scalar.DECIMAL,
+                    one -> Optional.of(new Value.Decimal(one.maxFailureRatio())))
+            .text("Order", rollout -> word(rollout.order()));
+
+    static final JsonType<PortSpec> PORT = new JsonType<PortSpec>()
+            .unwritten(EMPTY.texts("Name"))
+            .text("Protocol", port -> port.protocol().text())
+            .number("TargetPort", PortSpec::target)
+            .number("PublishedPort", port -> port.published().orElse(0))
+            .text("PublishMode", port -> word(port.mode()))
+            .optionalText("HostIP", PortSpec::hostAddress);
+
+    static final JsonType<ServiceSpec> ENDPOINT = new JsonType<ServiceSpec>()
+            .text("Mode", spec -> word(spec.endpointMode()))
+            .objects("Ports", PORT, ServiceSpec::ports);
+
+    private static final JsonType<View> SERVICE = new JsonType<View>()
+            .text("Name", view -> view.spec().name())
+            .value(
+                    "Labels",
+                    new Shape.Dictionary(),
+                    view -> Optional.of(Value.of(view.spec().labels())))
+            .object("TaskTemplate", TEMPLATE, view -> view)
+            .object("Mode", MODE, view -> view.spec().mode())
+            .object("EndpointSpec", ENDPOINT, View::spec)
+            .optionalObject(
+                    "UpdateConfig", ROLLOUT, view -> view.shown(view.spec().update(), Defaults.ROLLOUT))
+            .optionalObject(
+                    "RollbackConfig", ROLLOUT, view -> view.shown(view.spec().rollback(), Defaults.ROLLOUT))
+            .unwritten(EMPTY.several("Networks", ATTACHMENT.shape()));
+
+    /** All fields that a service spec can have. */
+    public static final Shape.Struct SHAPE = SERVICE.shape();
+
+    /** A spec with what is needed to render it. */
+    record View(ServiceSpec spec, KnownObjects known, DefaultValues defaults) {
+        ContainerSpec container() {
+            return spec.container();
+        }
+
+        <T> Optional<T> shown(T value, T usual) {
+            return defaults == DefaultValues.LEFT_OUT && value.equals(usual) ? Optional.empty() : Optional.of(value);
+        }
+
+        private List<Attachment> attachments() {
+            return networks(spec).stream()
+                    .map(one -> new Attachment(one, known))
+                    .toList();
+        }
+    }
+
+    private record Attachment(NetworkAttachment spec, KnownObjects known) {
+        String target() {
+            return known.network(spec.network())
+                    .map(found -> found.id().value())
+                    .orElse(spec.network());
+        }
+    }
+
     private SpecDetails() {}
 
     public static Value.Struct json(ServiceSpec spec, KnownObjects known, DefaultValues defaults) {
-        var fields = new Fields()
-                .text("Name", spec.name())
-                .put("Labels", Value.of(spec.labels()))
-                .object("TaskTemplate", template(spec, known, defaults).text("Runtime", "container"))
-                .object("Mode", mode(spec.mode()))
-                .object("EndpointSpec", endpoint(spec, spec.ports()));
-        defaults.object(fields, "UpdateConfig", spec.update(), Defaults.ROLLOUT, SpecDetails::rollout);
-        return defaults.object(fields, "RollbackConfig", spec.rollback(), Defaults.ROLLOUT, SpecDetails::rollout)
-                .value();
+        return SERVICE.write(new View(spec, known, defaults)).value();
     }
 
+    /** The spec of a task. */
     static Fields template(ServiceSpec spec, KnownObjects known, DefaultValues defaults) {
-        var template = new Fields()
-                .object("ContainerSpec", ContainerDetails.of(spec.container(), known, defaults))
-                .object("Resources", resources(spec.resources()))
-                .object("Placement", placement(spec.placement()))
-                .objects(
-                        "Networks",
-                        networks(spec),
-                        network -> new Fields()
-                                .text(
-                                        "Target",
-                                        known.network(network.network())
-                                                .map(Network::id)
-                                                .map(Object::toString)
-                                                .orElse(network.network()))
-                                .texts("Aliases", network.aliases())
-                                .pairs("DriverOpts", network.driverOptions()));
-        defaults.object(template, "RestartPolicy", spec.restart(), Defaults.RESTART, SpecDetails::restart);
-        spec.container()
-                .logDriver()
-                .ifPresent(driver -> template.object(
-                        "LogDriver", new Fields().text("Name", driver.name()).pairs("Options", driver.options())));
-        return template.put("ForceUpdate", Value.of(spec.forceUpdate()));
+        return TEMPLATE.write(new View(spec, known, defaults)).without("Runtime");
     }
 
     /** The networks that the user specified. Omits the ingress network, which is attached automatically. */
@@ -61,97 +185,6 @@ public final class SpecDetails {
         return spec.networks().stream()
                 .filter(attachment -> !attachment.network().equals(NetworkSpec.INGRESS))
                 .toList();
-    }
-
-    private static Fields mode(Mode mode) {
-        return switch (mode) {
-            case Mode.Replicated(int replicas) ->
-                new Fields().object("Replicated", new Fields().put("Replicas", Value.of(replicas)));
-            case Mode.Global _ -> new Fields().object("Global", new Fields());
-            case Mode.ReplicatedJob(int concurrent, int completions) ->
-                new Fields()
-                        .object(
-                                "ReplicatedJob",
-                                new Fields()
-                                        .put("MaxConcurrent", Value.of(concurrent))
-                                        .put("TotalCompletions", Value.of(completions)));
-            case Mode.GlobalJob _ -> new Fields().object("GlobalJob", new Fields());
-        };
-    }
-
-    private static Fields resources(Resources resources) {
-        var limit = resources.limit();
-        var reservation = resources.reservation();
-        return new Fields()
-                .object(
-                        "Limits",
-                        new Fields()
-                                .number("NanoCPUs", limit.nanoCpus())
-                                .number("MemoryBytes", limit.memoryBytes())
-                                .number("Pids", limit.pids()))
-                .object(
-                        "Reservations",
-                        new Fields()
-                                .number("NanoCPUs", reservation.nanoCpus())
-                                .number("MemoryBytes", reservation.memoryBytes())
-                                .objects(
-                                        "GenericResources",
-                                        List.copyOf(reservation.generic().entrySet()),
-                                        generic -> new Fields()
-                                                .object(
-                                                        "DiscreteResourceSpec",
-                                                        new Fields()
-                                                                .text("Kind", generic.getKey())
-                                                                .number("Value", generic.getValue()))));
-    }
-
-    private static Fields restart(Restart restart) {
-        return new Fields()
-                .text("Condition", word(restart.condition()))
-                .put("Delay", Value.of(restart.delay().toNanos()))
-                .put("MaxAttempts", Value.of(restart.maxAttempts()))
-                .number("Window", restart.window().toNanos());
-    }
-
-    private static Fields placement(Placement placement) {
-        return new Fields()
-                .texts(
-                        "Constraints",
-                        placement.constraints().stream().map(Object::toString).toList())
-                .objects(
-                        "Preferences",
-                        placement.preferences(),
-                        spread -> new Fields().object("Spread", new Fields().text("SpreadDescriptor", spread)))
-                .number("MaxReplicas", placement.maxReplicasPerNode())
-                .objects(
-                        "Platforms",
-                        placement.platforms().isEmpty() ? placement.imagePlatforms() : placement.platforms(),
-                        platform -> new Fields()
-                                .text("Architecture", platform.architecture())
-                                .text("OS", platform.os()));
-    }
-
-    private static Fields rollout(Rollout rollout) {
-        return new Fields()
-                .put("Parallelism", Value.of(rollout.parallelism()))
-                .number("Delay", rollout.delay().toNanos())
-                .text("FailureAction", word(rollout.onFailure()))
-                .number("Monitor", rollout.monitor().toNanos())
-                .put("MaxFailureRatio", new Value.Decimal(rollout.maxFailureRatio()))
-                .text("Order", word(rollout.order()));
-    }
-
-    static Fields endpoint(ServiceSpec spec, List<PortSpec> ports) {
-        return new Fields().text("Mode", word(spec.endpointMode())).objects("Ports", ports, SpecDetails::port);
-    }
-
-    static Fields port(PortSpec port) {
-        return new Fields()
-                .text("Protocol", port.protocol().text())
-                .number("TargetPort", port.target())
-                .number("PublishedPort", port.published().orElse(0))
-                .text("PublishMode", word(port.mode()))
-                .text("HostIP", port.hostAddress());
     }
 
     /** The Engine API name of an enum constant. */

@@ -1,7 +1,9 @@
 package io.stackctl.cli.listing;
 
+import io.stackctl.inspect.SpecDetails;
 import io.stackctl.template.Shape;
 import io.stackctl.template.Shape.Struct;
+import java.util.Objects;
 
 /**
  * All fields that Docker Engine API objects can have, plus stackctl's own. An {@code inspect --format} template may use
@@ -11,118 +13,13 @@ public final class Shapes {
     private static final Struct OPTIONS = struct().texts("Name").dictionaries("Options");
     private static final Struct VERSION = struct().wholes("Index");
 
-    private static final Struct PORT = struct().texts("Name", "Protocol")
-            .wholes("TargetPort", "PublishedPort")
-            .texts("PublishMode", "HostIP");
+    private static final Struct TEMPLATE = part(SpecDetails.SHAPE, "TaskTemplate");
+    private static final Struct ENDPOINT = part(SpecDetails.SHAPE, "EndpointSpec");
+    private static final Struct PORT = part(ENDPOINT, "Ports");
+    private static final Struct PLATFORM = part(part(TEMPLATE, "Placement"), "Platforms");
+    private static final Struct RESERVATIONS = part(part(TEMPLATE, "Resources"), "Reservations");
 
-    private static final Struct ENDPOINT = struct().texts("Mode").several("Ports", PORT);
-
-    private static final Struct FILE = struct().texts("Name", "UID", "GID").wholes("Mode");
-
-    private static final Struct MOUNT = struct().texts("Type", "Source", "Target")
-            .flags("ReadOnly")
-            .texts("Consistency")
-            .with(
-                    struct().texts("Propagation")
-                            .flags(
-                                    "NonRecursive",
-                                    "CreateMountpoint",
-                                    "ReadOnlyNonRecursive",
-                                    "ReadOnlyForceRecursive"),
-                    "BindOptions")
-            .with(
-                    struct().flags("NoCopy")
-                            .dictionaries("Labels")
-                            .texts("Subpath")
-                            .with(OPTIONS, "DriverConfig"),
-                    "VolumeOptions")
-            .with(struct().texts("Subpath"), "ImageOptions")
-            .with(struct().wholes("SizeBytes", "Mode"), "TmpfsOptions");
-
-    private static final Struct PRIVILEGES = struct().with(
-                    struct().texts("Config", "File", "Registry"), "CredentialSpec")
-            .with(struct().flags("Disable").texts("User", "Role", "Type", "Level"), "SELinuxContext")
-            .with(struct().texts("Mode", "Profile"), "Seccomp")
-            .with(struct().texts("Mode"), "AppArmor")
-            .flags("NoNewPrivileges");
-
-    private static final Struct HEALTHCHECK =
-            struct().lists("Test").wholes("Interval", "Timeout", "StartPeriod", "StartInterval", "Retries");
-
-    private static final Struct CONTAINER = struct().texts("Image")
-            .dictionaries("Labels")
-            .lists("Command", "Args")
-            .texts("Hostname")
-            .lists("Env")
-            .texts("Dir", "User")
-            .lists("Groups")
-            .with(PRIVILEGES, "Privileges")
-            .flags("Init")
-            .texts("StopSignal")
-            .flags("TTY", "OpenStdin", "ReadOnly")
-            .several("Mounts", MOUNT)
-            .wholes("StopGracePeriod")
-            .with(HEALTHCHECK, "Healthcheck")
-            .lists("Hosts")
-            .with(struct().lists("Nameservers", "Search", "Options"), "DNSConfig")
-            .several("Secrets", struct().with(FILE, "File").texts("SecretID", "SecretName", "Version"))
-            .several("Configs", struct().with(FILE, "File").texts("ConfigID", "ConfigName", "Version"))
-            .texts("Isolation")
-            .dictionaries("Sysctls")
-            .lists("CapabilityAdd", "CapabilityDrop")
-            .several("Ulimits", struct().texts("Name").wholes("Hard", "Soft"))
-            .wholes("OomScoreAdj")
-            .flags("Privileged")
-            .lists("SecurityOpt");
-
-    private static final Struct GENERIC = struct().with(struct().texts("Kind", "Value"), "NamedResourceSpec")
-            .with(struct().texts("Kind").wholes("Value"), "DiscreteResourceSpec");
-
-    private static final Struct RESERVATIONS =
-            struct().wholes("NanoCPUs", "MemoryBytes").several("GenericResources", GENERIC);
-
-    private static final Struct PLATFORM = struct().texts("Architecture", "OS");
-
-    private static final Struct PLACEMENT = struct().lists("Constraints")
-            .several("Preferences", struct().with(struct().texts("SpreadDescriptor"), "Spread"))
-            .wholes("MaxReplicas")
-            .several("Platforms", PLATFORM);
-
-    private static final Struct ATTACHMENT =
-            struct().texts("Target").lists("Aliases").dictionaries("DriverOpts");
-
-    private static final Struct TEMPLATE = struct().with(CONTAINER, "ContainerSpec")
-            .with(
-                    struct().with(struct().wholes("NanoCPUs", "MemoryBytes", "Pids"), "Limits")
-                            .with(RESERVATIONS, "Reservations"),
-                    "Resources")
-            .with(struct().texts("Condition").wholes("Delay", "MaxAttempts", "Window"), "RestartPolicy")
-            .with(PLACEMENT, "Placement")
-            .several("Networks", ATTACHMENT)
-            .with(OPTIONS, "LogDriver")
-            .wholes("ForceUpdate")
-            .texts("Runtime");
-
-    private static final Struct MODE = struct().with(struct().wholes("Replicas"), "Replicated")
-            .with(struct(), "Global")
-            .with(struct().wholes("MaxConcurrent", "TotalCompletions"), "ReplicatedJob")
-            .with(struct(), "GlobalJob");
-
-    private static final Struct ROLLOUT = struct().wholes("Parallelism", "Delay")
-            .texts("FailureAction")
-            .wholes("Monitor")
-            .decimals("MaxFailureRatio")
-            .texts("Order");
-
-    private static final Struct SERVICE_SPEC = struct().texts("Name")
-            .dictionaries("Labels")
-            .with(TEMPLATE, "TaskTemplate")
-            .with(MODE, "Mode")
-            .with(ROLLOUT, "UpdateConfig", "RollbackConfig")
-            .several("Networks", ATTACHMENT)
-            .with(ENDPOINT, "EndpointSpec");
-
-    public static final Struct SERVICE = stored().with(SERVICE_SPEC, "Spec", "PreviousSpec")
+    public static final Struct SERVICE = stored().with(SpecDetails.SHAPE, "Spec", "PreviousSpec")
             .with(
                     struct().with(ENDPOINT, "Spec")
                             .several("Ports", PORT)
@@ -260,6 +157,12 @@ public final class Shapes {
 
     private static Struct struct() {
         return Struct.EMPTY;
+    }
+
+    /** The shape of a field that is an object, or of its items if it is a list. */
+    private static Struct part(Struct parent, String name) {
+        var field = Objects.requireNonNull(parent.fields().get(name));
+        return (Struct) (field instanceof Shape.Items(var item) ? item : field);
     }
 
     /** The fields common to all objects that the swarm stores. */
