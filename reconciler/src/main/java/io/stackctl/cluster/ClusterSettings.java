@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Cluster-wide settings.
@@ -236,139 +237,38 @@ public record ClusterSettings(
     }
 
     public ClusterSettings waitingForVolumes(boolean waits) {
-        return new ClusterSettings(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                dataPathRange,
-                wireguardPort,
-                waits);
+        return copy(copy -> copy.waitsForVolumes = waits);
     }
 
     public ClusterSettings withWireguardPort(int port) {
-        return new ClusterSettings(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                dataPathRange,
-                port,
-                waitsForVolumes);
+        return copy(copy -> copy.wireguardPort = port);
     }
 
     public ClusterSettings withDataPathPort(int port) {
-        return new ClusterSettings(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                port,
-                dataPathRange,
-                chosenWireguardPort(),
-                waitsForVolumes);
+        return copy(copy -> {
+            copy.dataPathPort = port;
+            copy.wireguardPort = chosenWireguardPort();
+        });
     }
 
     public ClusterSettings withDataPathRange(Subnet range) {
-        return new ClusterSettings(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                range,
-                wireguardPort,
-                waitsForVolumes);
+        return copy(copy -> copy.dataPathRange = range);
     }
 
     public ClusterSettings afterSubnet(Subnet given) {
-        return new ClusterSettings(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                Optional.of(given),
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                dataPathRange,
-                wireguardPort,
-                waitsForVolumes);
+        return copy(copy -> copy.lastSubnet = Optional.of(given));
     }
 
     public ClusterSettings withFormat(int written) {
-        return new ClusterSettings(
-                id,
-                written,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                dataPathRange,
-                wireguardPort,
-                waitsForVolumes);
+        return copy(copy -> copy.format = written);
     }
 
     public ClusterSettings withTaskHistory(int tasks) {
-        return new ClusterSettings(
-                id,
-                format,
-                tasks,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                dataPathRange,
-                wireguardPort,
-                waitsForVolumes);
+        return copy(copy -> copy.taskHistory = tasks);
     }
 
     public ClusterSettings withNodeDownAfter(Duration silence) {
-        return new ClusterSettings(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                silence,
-                contentKey,
-                removedNodes,
-                dataPathPort,
-                dataPathRange,
-                wireguardPort,
-                waitsForVolumes);
+        return copy(copy -> copy.nodeDownAfter = silence);
     }
 
     /** The number of managers that were dropped when another manager recovered from a loss of quorum. */
@@ -387,19 +287,46 @@ public record ClusterSettings(
         while (left.size() > REMOVED_MOST) {
             left.values().remove(Collections.min(left.values()));
         }
-        return new ClusterSettings(
-                id,
-                format,
-                taskHistory,
-                addressPools,
-                poolPrefix,
-                lastSubnet,
-                nodeDownAfter,
-                contentKey,
-                left,
-                dataPathPort,
-                dataPathRange,
-                wireguardPort,
-                waitsForVolumes);
+        return copy(copy -> copy.removedNodes = left);
+    }
+
+    private ClusterSettings copy(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return copy.build();
+    }
+
+    /** A mutable copy of the components, so that each copy method names only what it changes. */
+    private final class Copy {
+        Optional<ClusterId> id = id();
+        int format = format();
+        int taskHistory = taskHistory();
+        List<Subnet> addressPools = addressPools();
+        int poolPrefix = poolPrefix();
+        Optional<Subnet> lastSubnet = lastSubnet();
+        Duration nodeDownAfter = nodeDownAfter();
+        Optional<Bytes> contentKey = contentKey();
+        SortedMap<NodeId, Instant> removedNodes = removedNodes();
+        int dataPathPort = dataPathPort();
+        Subnet dataPathRange = dataPathRange();
+        int wireguardPort = wireguardPort();
+        boolean waitsForVolumes = waitsForVolumes();
+
+        ClusterSettings build() {
+            return new ClusterSettings(
+                    id,
+                    format,
+                    taskHistory,
+                    addressPools,
+                    poolPrefix,
+                    lastSubnet,
+                    nodeDownAfter,
+                    contentKey,
+                    removedNodes,
+                    dataPathPort,
+                    dataPathRange,
+                    wireguardPort,
+                    waitsForVolumes);
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -194,249 +195,108 @@ public record ClusterState(
     }
 
     private ClusterState at(Revision revised, Instant time, Answers answers) {
-        return new ClusterState(
-                revised,
-                time,
-                settings,
-                nodes,
-                stacks,
-                services,
-                specs,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                logins,
-                answers,
-                trust,
-                quarantines,
-                volumes);
+        return copy(copy -> {
+            copy.revision = revised;
+            copy.at = time;
+            copy.requests = answers;
+        });
     }
 
     private ClusterState settings(ClusterSettings value) {
-        return new ClusterState(
-                revision,
-                at,
-                value,
-                nodes,
-                stacks,
-                services,
-                specs,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                logins,
-                requests,
-                trust,
-                quarantines,
-                volumes);
+        return copy(copy -> copy.settings = value);
     }
 
     private ClusterState nodes(Table<NodeId, Node> table) {
-        return new ClusterState(
-                revision,
-                at,
-                settings,
-                table,
-                stacks,
-                services,
-                specs,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                logins,
-                requests,
-                trust,
-                quarantines,
-                volumes);
+        return copy(copy -> copy.nodes = table);
     }
 
     private ClusterState stacks(Table<StackId, Stack> table) {
-        return new ClusterState(
-                revision,
-                at,
-                settings,
-                nodes,
-                table,
-                services,
-                specs,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                logins,
-                requests,
-                trust,
-                quarantines,
-                volumes);
+        return copy(copy -> copy.stacks = table);
     }
 
     private ClusterState services(Table<ServiceId, Service> table) {
-        return new ClusterState(
-                revision,
-                at,
-                settings,
-                nodes,
-                stacks,
-                table,
-                specs,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                logins,
-                requests,
-                trust,
-                quarantines,
-                volumes);
+        return copy(copy -> copy.services = table);
     }
 
     private ClusterState specs(Table<SpecKey, ServiceSpec> table) {
-        return new ClusterState(
-                revision,
-                at,
-                settings,
-                nodes,
-                stacks,
-                services,
-                table,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                logins,
-                requests,
-                trust,
-                quarantines,
-                volumes);
+        return copy(copy -> copy.specs = table);
     }
 
     private ClusterState tasks(TaskTable table) {
-        return new ClusterState(
-                revision,
-                at,
-                settings,
-                nodes,
-                stacks,
-                services,
-                specs,
-                table,
-                networks,
-                secrets,
-                configs,
-                logins,
-                requests,
-                trust,
-                quarantines,
-                volumes);
+        return copy(copy -> copy.tasks = table);
     }
 
     private ClusterState networks(Table<NetworkId, Network> table) {
-        return new ClusterState(
-                revision,
-                at,
-                settings,
-                nodes,
-                stacks,
-                services,
-                specs,
-                tasks,
-                table,
-                secrets,
-                configs,
-                logins,
-                requests,
-                trust,
-                quarantines,
-                volumes);
+        return copy(copy -> copy.networks = table);
     }
 
     private ClusterState contents(
             Table<SecretId, StoredSecret> secretTable, Table<ConfigId, StoredConfig> configTable) {
-        return new ClusterState(
-                revision,
-                at,
-                settings,
-                nodes,
-                stacks,
-                services,
-                specs,
-                tasks,
-                networks,
-                secretTable,
-                configTable,
-                logins,
-                requests,
-                trust,
-                quarantines,
-                volumes);
+        return copy(copy -> {
+            copy.secrets = secretTable;
+            copy.configs = configTable;
+        });
     }
 
     private ClusterState logins(Table<ServiceId, ServiceLogins> table) {
-        return new ClusterState(
-                revision,
-                at,
-                settings,
-                nodes,
-                stacks,
-                services,
-                specs,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                table,
-                requests,
-                trust,
-                quarantines,
-                volumes);
+        return copy(copy -> copy.logins = table);
     }
 
     private ClusterState trust(Trust value) {
-        return new ClusterState(
-                revision,
-                at,
-                settings,
-                nodes,
-                stacks,
-                services,
-                specs,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                logins,
-                requests,
-                Optional.of(value),
-                quarantines,
-                volumes);
+        return copy(copy -> copy.trust = Optional.of(value));
     }
 
     private ClusterState quarantines(Table<Workload, Quarantine> table) {
-        return new ClusterState(
-                revision, at, settings, nodes, stacks, services, specs, tasks, networks, secrets, configs, logins,
-                requests, trust, table, volumes);
+        return copy(copy -> copy.quarantines = table);
     }
 
     private ClusterState volumes(Table<String, LocalVolume> table) {
-        return new ClusterState(
-                revision,
-                at,
-                settings,
-                nodes,
-                stacks,
-                services,
-                specs,
-                tasks,
-                networks,
-                secrets,
-                configs,
-                logins,
-                requests,
-                trust,
-                quarantines,
-                table);
+        return copy(copy -> copy.volumes = table);
+    }
+
+    private ClusterState copy(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return copy.build();
+    }
+
+    /** A mutable copy of the components, so that each copy method names only what it changes. */
+    private final class Copy {
+        Revision revision = revision();
+        Instant at = at();
+        ClusterSettings settings = settings();
+        Table<NodeId, Node> nodes = nodes();
+        Table<StackId, Stack> stacks = stacks();
+        Table<ServiceId, Service> services = services();
+        Table<SpecKey, ServiceSpec> specs = specs();
+        TaskTable tasks = tasks();
+        Table<NetworkId, Network> networks = networks();
+        Table<SecretId, StoredSecret> secrets = secrets();
+        Table<ConfigId, StoredConfig> configs = configs();
+        Table<ServiceId, ServiceLogins> logins = logins();
+        Answers requests = requests();
+        Optional<Trust> trust = trust();
+        Table<Workload, Quarantine> quarantines = quarantines();
+        Table<String, LocalVolume> volumes = volumes();
+
+        ClusterState build() {
+            return new ClusterState(
+                    revision,
+                    at,
+                    settings,
+                    nodes,
+                    stacks,
+                    services,
+                    specs,
+                    tasks,
+                    networks,
+                    secrets,
+                    configs,
+                    logins,
+                    requests,
+                    trust,
+                    quarantines,
+                    volumes);
+        }
     }
 }

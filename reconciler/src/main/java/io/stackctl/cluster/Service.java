@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A service in the cluster state. Its specs are stored in {@link ClusterState#specs()}.
@@ -119,48 +120,24 @@ public record Service(
     }
 
     public Service with(Progress other) {
-        return new Service(
-                id, stack, name, version, previous, other, ports, createdAt, updatedAt, removing, addresses, transit,
-                stopped, canary, preDeploy, due);
+        return copy(copy -> copy.progress = other);
     }
 
     /** Returns a copy owned by the given stack. */
     public Service ownedBy(StackId owner) {
-        return new Service(
-                id,
-                Optional.of(owner),
-                name,
-                version,
-                previous,
-                progress,
-                ports,
-                createdAt,
-                updatedAt,
-                removing,
-                addresses,
-                transit,
-                stopped,
-                canary,
-                preDeploy,
-                due);
+        return copy(copy -> copy.stack = Optional.of(owner));
     }
 
     public Service withPorts(List<PortSpec> given) {
-        return new Service(
-                id, stack, name, version, previous, progress, given, createdAt, updatedAt, removing, addresses, transit,
-                stopped, canary, preDeploy, due);
+        return copy(copy -> copy.ports = given);
     }
 
     public Service withAddresses(SortedMap<NetworkId, Ipv4Address> given) {
-        return new Service(
-                id, stack, name, version, previous, progress, ports, createdAt, updatedAt, removing, given, transit,
-                stopped, canary, preDeploy, due);
+        return copy(copy -> copy.addresses = given);
     }
 
     public Service withTransit(List<TransitPort> given) {
-        return new Service(
-                id, stack, name, version, previous, progress, ports, createdAt, updatedAt, removing, addresses, given,
-                stopped, canary, preDeploy, due);
+        return copy(copy -> copy.transit = given);
     }
 
     public Service withoutAddress(NetworkId network) {
@@ -181,119 +158,101 @@ public record Service(
             case Progress.Paused paused when paused.direction() == Progress.Direction.BACK -> reached;
             case Progress.Rolling _, Progress.Paused _ -> previous.or(() -> reached);
         };
-        return new Service(
-                id,
-                stack,
-                name,
-                next,
-                before,
-                rollout,
-                ports,
-                createdAt,
-                at,
-                removing,
-                addresses,
-                transit,
-                stopped,
-                Optional.empty(),
-                preDeploy,
-                due);
+        return copy(copy -> {
+            copy.version = next;
+            copy.previous = before;
+            copy.progress = rollout;
+            copy.updatedAt = at;
+            copy.canary = Optional.empty();
+        });
     }
 
     /** Returns the service to its previous spec, leaving no further version to roll back to. */
     public Service back(SpecVersion before, Progress rollback, Instant at) {
-        return new Service(
-                id,
-                stack,
-                name,
-                before,
-                Optional.empty(),
-                rollback,
-                ports,
-                createdAt,
-                at,
-                removing,
-                addresses,
-                transit,
-                stopped,
-                Optional.empty(),
-                preDeploy,
-                due);
+        return copy(copy -> {
+            copy.version = before;
+            copy.previous = Optional.empty();
+            copy.progress = rollback;
+            copy.updatedAt = at;
+            copy.canary = Optional.empty();
+        });
     }
 
     /** Returns a copy with a different version to roll back to. */
     public Service withPrevious(SpecVersion other) {
-        return new Service(
-                id,
-                stack,
-                name,
-                version,
-                Optional.of(other),
-                progress,
-                ports,
-                createdAt,
-                updatedAt,
-                removing,
-                addresses,
-                transit,
-                stopped,
-                canary,
-                preDeploy,
-                due);
+        return copy(copy -> copy.previous = Optional.of(other));
     }
 
     /** Stops the service: it has no tasks until it is started again. */
     public Service stopped(Progress then, Instant at) {
-        return new Service(
-                id, stack, name, version, previous, then, ports, createdAt, at, removing, addresses, transit, true,
-                canary, preDeploy, due);
+        return copy(copy -> {
+            copy.progress = then;
+            copy.updatedAt = at;
+            copy.stopped = true;
+        });
     }
 
     /** Starts the service again if it was stopped. */
     public Service started(Progress then, Instant at) {
-        return new Service(
-                id, stack, name, version, previous, then, ports, createdAt, at, removing, addresses, transit, false,
-                canary, preDeploy, due);
+        return copy(copy -> {
+            copy.progress = then;
+            copy.updatedAt = at;
+            copy.stopped = false;
+        });
     }
 
     /** Limits the service's update to the given number of slots. */
     public Service withCanary(Optional<Integer> slots) {
-        return new Service(
-                id, stack, name, version, previous, progress, ports, createdAt, updatedAt, removing, addresses, transit,
-                stopped, slots, preDeploy, due);
+        return copy(copy -> copy.canary = slots);
     }
 
     /** Marks the service as a pre-deploy command. */
     public Service asPreDeploy() {
-        return new Service(
-                id, stack, name, version, previous, progress, ports, createdAt, updatedAt, removing, addresses, transit,
-                stopped, canary, true, due);
+        return copy(copy -> copy.preDeploy = true);
     }
 
     /** Sets the next scheduled run. */
     public Service due(Optional<Due> next) {
-        return new Service(
-                id, stack, name, version, previous, progress, ports, createdAt, updatedAt, removing, addresses, transit,
-                stopped, canary, preDeploy, next);
+        return copy(copy -> copy.due = next);
     }
 
     public Service onTheWayOut(Instant at) {
-        return new Service(
-                id,
-                stack,
-                name,
-                version,
-                previous,
-                Progress.SETTLED,
-                ports,
-                createdAt,
-                at,
-                true,
-                addresses,
-                transit,
-                stopped,
-                canary,
-                preDeploy,
-                due);
+        return copy(copy -> {
+            copy.progress = Progress.SETTLED;
+            copy.updatedAt = at;
+            copy.removing = true;
+        });
+    }
+
+    private Service copy(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return copy.build();
+    }
+
+    /** A mutable copy of the components, so that each copy method names only what it changes. */
+    private final class Copy {
+        ServiceId id = id();
+        Optional<StackId> stack = stack();
+        String name = name();
+        SpecVersion version = version();
+        Optional<SpecVersion> previous = previous();
+        Progress progress = progress();
+        List<PortSpec> ports = ports();
+        Instant createdAt = createdAt();
+        Instant updatedAt = updatedAt();
+        boolean removing = removing();
+        SortedMap<NetworkId, Ipv4Address> addresses = addresses();
+        List<TransitPort> transit = transit();
+        boolean stopped = stopped();
+        Optional<Integer> canary = canary();
+        boolean preDeploy = preDeploy();
+        Optional<Due> due = due();
+
+        Service build() {
+            return new Service(
+                    id, stack, name, version, previous, progress, ports, createdAt, updatedAt, removing, addresses,
+                    transit, stopped, canary, preDeploy, due);
+        }
     }
 }

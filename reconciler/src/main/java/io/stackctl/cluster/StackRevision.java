@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /**
  * One deployed version of a whole stack. Revision numbers only increase: a rollback from 43 to 42 creates revision 44.
@@ -99,55 +100,16 @@ public record StackRevision(
     }
 
     public StackRevision with(Result other) {
-        return new StackRevision(
-                number,
-                at,
-                author,
-                message,
-                gitRevision,
-                restores,
-                services,
-                networks,
-                secrets,
-                configs,
-                other,
-                onFailure,
-                rest);
+        return copy(copy -> copy.result = other);
     }
 
     public StackRevision withServices(SortedMap<String, SpecKey> others) {
-        return new StackRevision(
-                number,
-                at,
-                author,
-                message,
-                gitRevision,
-                restores,
-                others,
-                networks,
-                secrets,
-                configs,
-                result,
-                onFailure,
-                rest);
+        return copy(copy -> copy.services = others);
     }
 
     /** Sets or clears the part of the deploy that waits for pre-deploy commands. */
     public StackRevision withRest(Optional<Rest> other) {
-        return new StackRevision(
-                number,
-                at,
-                author,
-                message,
-                gitRevision,
-                restores,
-                services,
-                networks,
-                secrets,
-                configs,
-                result,
-                onFailure,
-                other);
+        return copy(copy -> copy.rest = other);
     }
 
     /** Creates the next revision, which restores an older revision for those of its services that still exist. */
@@ -165,5 +127,45 @@ public record StackRevision(
                 older.configs,
                 Result.ROLLING,
                 Optional.empty());
+    }
+
+    private StackRevision copy(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return copy.build();
+    }
+
+    /** A mutable copy of the components, so that each copy method names only what it changes. */
+    private final class Copy {
+        long number = number();
+        Instant at = at();
+        String author = author();
+        String message = message();
+        Optional<String> gitRevision = gitRevision();
+        Optional<Long> restores = restores();
+        SortedMap<String, SpecKey> services = services();
+        List<NetworkId> networks = networks();
+        List<SecretId> secrets = secrets();
+        List<ConfigId> configs = configs();
+        Result result = result();
+        Optional<OnFailure> onFailure = onFailure();
+        Optional<Rest> rest = rest();
+
+        StackRevision build() {
+            return new StackRevision(
+                    number,
+                    at,
+                    author,
+                    message,
+                    gitRevision,
+                    restores,
+                    services,
+                    networks,
+                    secrets,
+                    configs,
+                    result,
+                    onFailure,
+                    rest);
+        }
     }
 }

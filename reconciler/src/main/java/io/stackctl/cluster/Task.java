@@ -3,6 +3,7 @@ package io.stackctl.cluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * One attempt to fill one slot. A task never runs twice; each new attempt is a new task.
@@ -159,9 +160,7 @@ public record Task(
     }
 
     public Task wanting(Desired other) {
-        return new Task(
-                key, version, slot, node, other, status, serving, born, createdAt, after, notBefore, attempts,
-                addresses, waiting, placed, moving);
+        return copy(copy -> copy.desired = other);
     }
 
     /** Assigns the task to a node and clears its waiting reason. */
@@ -174,29 +173,16 @@ public record Task(
      * task.
      */
     public Task on(NodeId chosen, Instant at, Revision revision) {
-        return new Task(
-                key,
-                version,
-                slot,
-                Optional.of(chosen),
-                desired,
-                status.moved(Phase.ASSIGNED, at, "assigned"),
-                serving,
-                born,
-                createdAt,
-                after,
-                notBefore,
-                attempts,
-                addresses,
-                Optional.empty(),
-                revision,
-                moving);
+        return copy(copy -> {
+            copy.node = Optional.of(chosen);
+            copy.status = status.moved(Phase.ASSIGNED, at, "assigned");
+            copy.waiting = Optional.empty();
+            copy.placed = revision;
+        });
     }
 
     public Task reporting(Status other) {
-        return new Task(
-                key, version, slot, node, desired, other, serving, born, createdAt, after, notBefore, attempts,
-                addresses, waiting, placed, moving);
+        return copy(copy -> copy.status = other);
     }
 
     /**
@@ -213,54 +199,60 @@ public record Task(
 
     /** Returns a copy that may start only after the given predecessor has ended. */
     public Task following(TaskId forerunner) {
-        return new Task(
-                key,
-                version,
-                slot,
-                node,
-                desired,
-                status,
-                serving,
-                born,
-                createdAt,
-                Optional.of(forerunner),
-                notBefore,
-                attempts,
-                addresses,
-                waiting,
-                placed,
-                moving);
+        return copy(copy -> copy.after = Optional.of(forerunner));
     }
 
     /** Returns a copy with the given earliest start time. */
     public Task dueFrom(Instant when) {
-        return new Task(
-                key, version, slot, node, desired, status, serving, born, createdAt, after, when, attempts, addresses,
-                waiting, placed, moving);
+        return copy(copy -> copy.notBefore = when);
     }
 
     public Task serving(Serving other) {
-        return new Task(
-                key, version, slot, node, desired, status, other, born, createdAt, after, notBefore, attempts,
-                addresses, waiting, placed, moving);
+        return copy(copy -> copy.serving = other);
     }
 
     public Task addressed(List<TaskAddress> given) {
-        return new Task(
-                key, version, slot, node, desired, status, serving, born, createdAt, after, notBefore, attempts, given,
-                waiting, placed, moving);
+        return copy(copy -> copy.addresses = given);
     }
 
     public Task waitingFor(Optional<String> why) {
-        return new Task(
-                key, version, slot, node, desired, status, serving, born, createdAt, after, notBefore, attempts,
-                addresses, why, placed, moving);
+        return copy(copy -> copy.waiting = why);
     }
 
     /** Marks the task to be replaced on another node. */
     public Task leavingForBalance() {
-        return new Task(
-                key, version, slot, node, desired, status, serving, born, createdAt, after, notBefore, attempts,
-                addresses, waiting, placed, true);
+        return copy(copy -> copy.moving = true);
+    }
+
+    private Task copy(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return copy.build();
+    }
+
+    /** A mutable copy of the components, so that each copy method names only what it changes. */
+    private final class Copy {
+        TaskKey key = key();
+        SpecVersion version = version();
+        Slot slot = slot();
+        Optional<NodeId> node = node();
+        Desired desired = desired();
+        Status status = status();
+        Serving serving = serving();
+        Birth born = born();
+        Instant createdAt = createdAt();
+        Optional<TaskId> after = after();
+        Instant notBefore = notBefore();
+        Attempts attempts = attempts();
+        List<TaskAddress> addresses = addresses();
+        Optional<String> waiting = waiting();
+        Revision placed = placed();
+        boolean moving = moving();
+
+        Task build() {
+            return new Task(
+                    key, version, slot, node, desired, status, serving, born, createdAt, after, notBefore, attempts,
+                    addresses, waiting, placed, moving);
+        }
     }
 }
