@@ -23,6 +23,7 @@ import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.spec.SubmittedForm;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +68,8 @@ final class ServiceConverter {
                 dependencies(service),
                 0,
                 service.preDeploy(),
-                reading == Reading.PEER ? Optional.empty() : service.schedule().flatMap(ServiceConverter::schedule));
+                reading == Reading.PEER ? Optional.empty() : service.schedule().flatMap(ServiceConverter::schedule),
+                SubmittedForm.NONE);
     }
 
     /** Docker starts all services at once. */
@@ -141,7 +143,8 @@ final class ServiceConverter {
                 placement.maxReplicasPerNode().map(RolloutConverter::toInt).orElse(0),
                 access.platform().stream()
                         .flatMap(text -> PlatformName.parse(text.value()).stream())
-                        .toList());
+                        .toList(),
+                List.of());
     }
 
     /** An invalid constraint, which only {@link Reading#PEER} allows, becomes a constraint that no node satisfies. */
