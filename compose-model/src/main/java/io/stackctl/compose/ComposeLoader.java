@@ -44,7 +44,7 @@ public final class ComposeLoader {
 
     /** Preloads the schema. Intended to run on a background thread. */
     public static void prepare() {
-        FastSchemaCheck.prepare();
+        var _ = VersionedSchema.bundled();
     }
 
     /**

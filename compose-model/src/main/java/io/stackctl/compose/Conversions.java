@@ -111,7 +111,7 @@ final class Conversions {
     }
 
     private static Optional<Kind> schemaKind(YamlPath path) {
-        List<?> types = SchemaTypes.at(path);
+        List<String> types = SchemaTypes.at(path);
         if (types.contains("string")) {
             return Optional.empty();
         }

@@ -22,9 +22,7 @@ final class SchemaCheck {
     }
 
     Yaml.Mapping check(Yaml.Mapping file, ComposeVersion version) {
-        if (reading == Reading.OURS && FastSchemaCheck.fits(file, version)) {
-            return file;
-        }
+
         VersionedSchema schema = VersionedSchema.of(version, reading);
         JsonNode view = JsonView.of(file, reading);
         SchemaMessages messages = new SchemaMessages(schema, version, file);
@@ -34,7 +32,7 @@ final class SchemaCheck {
             diagnostics.add(messages.diagnostic(error, path));
             wrong.add(messages.wrongPart(error, path));
         }
-        return (Yaml.Mapping) Pruner.without(file, wrong);
+        return wrong.isEmpty() ? file : (Yaml.Mapping) Pruner.without(file, wrong);
     }
 
     private static YamlPath path(Error error) {

@@ -3,42 +3,57 @@ package io.stackctl.compose;
 import io.stackctl.yaml.YamlPath;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Looks up the JSON types that the compose schema allows at a path. */
 final class SchemaTypes {
+    /** The compiled keys of the schema's {@code patternProperties}. */
+    private static final Map<String, Pattern> PATTERNS = new ConcurrentHashMap<>();
+
     private SchemaTypes() {}
 
     /** Empty where the schema does not know the path or allows any type. */
-    static List<?> at(YamlPath path) {
+    static List<String> at(YamlPath path) {
         if (path.length() > Limits.SCHEMA_DEPTH) {
             return List.of();
         }
-        Map<?, ?> schema = FastSchemaCheck.schema();
+        JsonNode root = VersionedSchema.bundled();
+        JsonNode schema = root;
         for (String step : path.steps()) {
             schema = child(schema, step);
-            if (schema.get("$ref") instanceof String reference) {
-                schema = FastSchemaCheck.named(reference);
+            if (schema.has("$ref")) {
+                // Every reference has the form #/$defs/NAME.
+                schema = root.path("$defs").path(schema.path("$ref").asString().substring("#/$defs/".length()));
             }
         }
-        return switch (schema.get("type")) {
-            case null -> List.of();
-            case List<?> several -> several;
-            case Object one -> List.of(one);
-        };
+        JsonNode type = schema.path("type");
+        return type.isString()
+                ? List.of(type.asString())
+                : type.valueStream().map(JsonNode::asString).toList();
     }
 
-    private static Map<?, ?> child(Map<?, ?> schema, String step) {
-        if (FastSchemaCheck.map(schema, "properties").get(step) instanceof Map<?, ?> property) {
-            return property;
+    private static JsonNode child(JsonNode schema, String step) {
+        if (schema.path("properties").has(step)) {
+            return schema.path("properties").path(step);
         }
-        if (schema.get("items") instanceof Map<?, ?> item && step.chars().allMatch(Character::isDigit)) {
-            return item;
+        if (schema.has("items") && step.chars().allMatch(Character::isDigit)) {
+            return schema.path("items");
         }
-        for (var pattern : FastSchemaCheck.map(schema, "patternProperties").entrySet()) {
-            if (pattern.getValue() instanceof Map<?, ?> property && FastSchemaCheck.matches(pattern.getKey(), step)) {
-                return property;
+        for (var pattern : schema.path("patternProperties").properties()) {
+            if (PATTERNS.computeIfAbsent(pattern.getKey(), SchemaTypes::compile)
+                    .matcher(step)
+                    .find()) {
+                return pattern.getValue();
             }
         }
-        return Map.of();
+        return MissingNode.getInstance();
+    }
+
+    /** In Java, {@code $} also matches before a final line break, so it is replaced with a strict end anchor. */
+    private static Pattern compile(String pattern) {
+        return Pattern.compile(pattern.replaceFirst("\\$$", "\\\\z"));
     }
 }

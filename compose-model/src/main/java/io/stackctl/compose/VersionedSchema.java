@@ -26,8 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The schema for one version of the compose format, derived from the single bundled schema by removing newer keys.
  *
- * <p>Used only for files that {@link FastSchemaCheck} does not accept. The dialect contains only the keywords that the
- * schema uses, because building the validator is slow.
+ * <p>The dialect contains only the keywords that the schema uses,
+ * because building the validator is slow.
  */
 final class VersionedSchema {
     static final String RESOURCE = "/io/stackctl/schemas/compose/compose-v3.json";
@@ -54,6 +54,11 @@ final class VersionedSchema {
     private VersionedSchema(JsonNode whole, Schema schema) {
         this.whole = whole;
         this.schema = schema;
+    }
+
+    /** Returns the bundled schema, with the keys of every version. Callers must not modify it. */
+    static JsonNode bundled() {
+        return Whole.SCHEMA;
     }
 
     /** Returns the schema for a version. Schemas are built lazily and cached; there are at most 28. */
