@@ -56,8 +56,7 @@ completion() {
 
 # missing_caches TREE: the names of what the launchers look for and the training has not made.
 missing_caches() {
-  for cache in stackctl.forms stackctl.aot stackd.aot stackd-worker.aot \
-    $(sed -n 's/.*) stackctl_kind=\([^ ][^ ]*\) .*/stackctl-\1.jsa/p' "$1/bin/lib/launch.sh"); do
+  for cache in stackctl.forms stackctl.aot stackd.aot stackd-worker.aot; do
     [ -s "$1/jars/$cache" ] || printf ' %s' "$cache"
   done
 }
@@ -66,7 +65,7 @@ tell_missing_caches() {
   caches=$(missing_caches "$1")
   [ -n "$caches" ] || return 0
   echo "these AOT caches are missing, so their programs start more slowly:$caches" >&2
-  [ "$(id -u)" = 0 ] || echo "run as root to create the caches for the daemon and for the commands that connect to it" >&2
+  [ "$(id -u)" = 0 ] || echo "run as root to create the caches for the daemon" >&2
 }
 
 # make_tree FOLDER
@@ -80,8 +79,7 @@ make_tree() {
   # Most libraries are in both.
   cp stackctl/target/lib/*.jar "$tree/jars/lib/"
   cp cluster-node/target/lib/*.jar "$tree/jars/lib/"
-  "$JAVA_HOME/bin/java" packaging/CacheableJars.java "$tree/jars/lib"
-  "$JAVA_HOME/bin/java" packaging/TypeSwitches.java "$tree/jars" "$tree/jars/lib"
+  "$JAVA_HOME/bin/java" packaging/UnsignedJars.java "$tree/jars/lib"
   "$JAVA_HOME/bin/java" packaging/NativeLibraries.java "$(uname -m)" "$tree/jars/lib" "$tree/jars/native"
   "$JAVA_HOME/bin/java" packaging/PlatformJars.java "$(uname -m)" "$tree/jars/lib"
 

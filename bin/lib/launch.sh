@@ -43,23 +43,13 @@ stackctl_fail() {
   exit 1
 }
 
-# stackctl_kind_of WORD: the kinds of commands that are called all day, by their first word. Each kind has a cache of classes, which
-# packaging/train makes.
-stackctl_kind_of() {
-  case $1 in
-    ls | list) stackctl_kind=ls stackctl_reads_files= ;;
-    ps | services) stackctl_kind=ps stackctl_reads_files= ;;
-    __complete) stackctl_kind=__complete stackctl_reads_files= ;;
-    config) stackctl_kind=config stackctl_reads_files=yes ;;
-    deploy | up | diff) stackctl_kind=deploy stackctl_reads_files=yes ;;
-    *) stackctl_kind= stackctl_reads_files=yes ;;
-  esac
-}
-
 # stackctl_launch ARGUMENTS...: becomes java.
 stackctl_launch() {
   stackctl_locale=${LC_ALL+"=$LC_ALL"}
-  stackctl_kind_of "${1-}"
+  case ${1-} in
+    ls | list | ps | services | __complete) stackctl_reads_files= ;;
+    *) stackctl_reads_files=yes ;;
+  esac
   if [ -n "$stackctl_reads_files" ]; then
     stackctl_environment=/usr/bin/env
     # Some shells complain about the zero bytes between variables.
@@ -82,17 +72,10 @@ stackctl_launch() {
   case $stackctl_java_home in *=*) stackctl_fail "cannot use $stackctl_java_home: the JVM's path must not contain '='" ;; esac
   case $stackctl_jar in *:*) stackctl_fail "cannot run from $stackctl_home: the path must not contain ':'" ;; esac
 
-  # A cache of loaded and linked classes, trained by packaging/train: that of the command or of the node's role, where there is one, or that of
-  # the program. A command that has its own ends before it gets warm.
-  stackctl_cache=${stackctl_jar%-launcher.jar}-$stackctl_kind.jsa
-  if [ -r "$stackctl_cache" ]; then
-    stackctl_options="\"-XX:SharedArchiveFile=\$stackctl_cache\" $stackctl_options"
-  else
-    stackctl_short=
-    stackctl_cache=${stackctl_jar%-launcher.jar}-${stackctl_role-}.aot
-    stackctl_fits "$stackctl_cache" || stackctl_cache=${stackctl_jar%-launcher.jar}.aot
-    stackctl_fits "$stackctl_cache" && stackctl_options="\"-XX:AOTCache=\$stackctl_cache\" $stackctl_options"
-  fi
+  # The AOT cache from packaging/train: that of the node's role if there is one, otherwise that of the program.
+  stackctl_cache=${stackctl_jar%-launcher.jar}-${stackctl_role-}.aot
+  stackctl_fits "$stackctl_cache" || stackctl_cache=${stackctl_jar%-launcher.jar}.aot
+  stackctl_fits "$stackctl_cache" && stackctl_options="\"-XX:AOTCache=\$stackctl_cache\" $stackctl_options"
   # What commands take, written down, so that most command lines are read without the parser.
   stackctl_forms=${stackctl_jar%-launcher.jar}.forms
   stackctl_fits "$stackctl_forms" && stackctl_options="\"-Dstackctl.forms=\$stackctl_forms\" $stackctl_options"

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/** Writes values as JSON. Avoids a library, whose initialization would take longer than most commands. */
+/** Writes values as JSON. The template function {@code json} needs it, and this module may not depend on a library. */
 public final class Json {
     private static final int FIRST_PRINTABLE = 0x20;
     private static final char LINE_SEPARATOR = '\u2028';

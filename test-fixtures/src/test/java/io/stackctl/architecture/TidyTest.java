@@ -38,6 +38,16 @@ class TidyTest {
         assertThat(missing).as("packages without a package-info.java").isEmpty();
     }
 
+    /** A class in a library's package replaces or reaches into that library, and breaks silently on an upgrade. */
+    @Test
+    void noClassIsInAnotherProjectsPackage() throws IOException {
+        assertThat(files("java"))
+                .map(file -> ROOT.relativize(file).toString())
+                .filteredOn(file -> file.contains("/src/main/java/") && !file.endsWith("/module-info.java"))
+                .isNotEmpty()
+                .allMatch(file -> file.contains("/src/main/java/io/stackctl/"));
+    }
+
     @Test
     void noTextHoldsWhatShouldNotBeLeftBehind() throws IOException {
         var found = new ArrayList<String>();
