@@ -160,7 +160,7 @@ final class DeployCheck {
     }
 
     private void resources(Deploy.Resources resources) {
-        resources.cpus().filter(cpus -> !Cpus.isPlain(cpus.value())).ifPresent(cpus -> {
+        resources.cpus().ifPresent(cpus -> {
             Optional<BigDecimal> number = Cpus.parse(cpus.value());
             if (number.isEmpty() || number.get().stripTrailingZeros().scale() > CPU_DIGITS) {
                 report(
