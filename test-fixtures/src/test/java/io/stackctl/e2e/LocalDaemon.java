@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
 /** A complete daemon in this process with a no-op engine. It stops and restarts quickly. */
 final class LocalDaemon implements AutoCloseable {
@@ -58,6 +59,8 @@ final class LocalDaemon implements AutoCloseable {
     }
 
     void start() {
+        Assumptions.assumeTrue(
+                "root".equals(System.getProperty("user.name")), "requires root to mount the daemon's tmpfs");
         var config = new NodeConfig(
                 data(),
                 folder.resolve("run"),

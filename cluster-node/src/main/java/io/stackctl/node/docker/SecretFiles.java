@@ -108,7 +108,12 @@ public final class SecretFiles {
         if (resolvConf.isPresent()) {
             var path = folder.resolve("resolv.conf");
             if (!Files.exists(path)) {
-                write(path, resolvConf.get().getBytes(StandardCharsets.UTF_8), 0, 0, 0444);
+                write(
+                        path,
+                        resolvConf.get().getBytes(StandardCharsets.UTF_8),
+                        (int) Files.getAttribute(root, "unix:uid"),
+                        (int) Files.getAttribute(root, "unix:gid"),
+                        0444);
             }
             binds.add(new FileBind(path, "/etc/resolv.conf"));
         }
