@@ -63,7 +63,8 @@ remove_daemon() {
   unmount_below "$data"
   rm -rf "$data"
   rm -f /run/stackctl/stackctl.sock.lock
-  rmdir /run/stackctl/secrets /run/stackctl 2>/dev/null || true
+  [ ! -L /run/stackctl/secrets ] || rm /run/stackctl/secrets
+  rmdir /run/stackctl-private/secrets /run/stackctl-private /run/stackctl/secrets /run/stackctl 2>/dev/null || true
 }
 
 # find_tool: what removes a cluster need not be built from the newest sources, nor in this clone.
@@ -89,7 +90,9 @@ remove_without_daemon() {
     label=$label=${cluster:-unknown}
   fi
   if running=$(daemon_pid); then stop_daemon "$running"; fi
-  ! grep -qs ' /run/stackctl/secrets tmpfs ' /proc/self/mounts || umount -l /run/stackctl/secrets
+  unmount_below /run/stackctl
+  unmount_below /run/stackctl-private
+  rm -rf /run/stackctl/tasks
   engine_is_installed || return 0
   say "the daemon cannot clean up; removing the containers and networks with label $label"
   for container in $(docker -H "$engine" ps -aq --filter "label=$label"); do

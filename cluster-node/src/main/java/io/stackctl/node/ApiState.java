@@ -3,6 +3,7 @@ package io.stackctl.node;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.docker.SocketMount;
 import io.stackctl.node.engineapi.EngineApi;
 import io.stackctl.node.engineapi.calls.DaemonState;
 import io.stackctl.node.engineapi.swarm.LocalNode;
@@ -12,6 +13,7 @@ import io.stackctl.node.member.NodeConfig;
 import io.stackctl.node.member.NodeIdentity;
 import io.stackctl.node.net.EventLoops;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,18 +36,27 @@ record ApiState(
         Supplier<Optional<String>> problem)
         implements DaemonState {
     private static final Logger LOG = LoggerFactory.getLogger(ApiState.class);
-    private static final String SOCKET = "docker.sock";
 
     /**
      * Serves the API on a socket in the run directory. If the socket cannot be opened, the daemon runs without the API.
      */
     Optional<EngineApi> serve(NodeConfig config, EventLoops loops, LocalServer server) {
-        var socket = config.runDirectory().resolve(SOCKET);
+        var socket = config.dockerSocket();
         try {
-            return Optional.of(EngineApi.start(socket, loops, config.engine(), server.dial(), this));
+            var api = EngineApi.start(socket, loops, config.engine(), server.dial(), this);
+            reconnectTasks(socket);
+            return Optional.of(api);
         } catch (IOException e) {
             LOG.warn("the Docker Engine API is unavailable on this node: {}", e.getMessage());
             return Optional.empty();
+        }
+    }
+
+    private static void reconnectTasks(Path socket) {
+        try {
+            new SocketMount(socket).resume();
+        } catch (IOException e) {
+            LOG.warn("running tasks cannot reach the Docker Engine API until they are replaced: {}", e.getMessage());
         }
     }
 

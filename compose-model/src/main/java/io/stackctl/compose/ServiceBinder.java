@@ -47,7 +47,7 @@ final class ServiceBinder {
                 service.mappingAt("healthcheck").map(ServiceBinder::healthcheck),
                 service.mappingAt("logging")
                         .map(logging -> new Logging(logging.text("driver"), logging.pairs("options"))),
-                service.pairs("labels"),
+                DockerSocketForm.labels(service),
                 DeployBinder.bind(service.section("deploy")),
                 service.located("restart"),
                 DependencyForm.bind(service),

@@ -158,6 +158,9 @@ final class ServiceForms {
         if (entry.key().name().equals(ScheduleForm.KEY)) {
             return ScheduleForm.apply(entry.value(), context).map(schedule -> new Yaml.Entry(entry.key(), schedule));
         }
+        if (entry.key().name().equals(DockerSocketForm.KEY)) {
+            return DockerSocketForm.apply(entry.value(), context).map(socket -> new Yaml.Entry(entry.key(), socket));
+        }
         if (!entry.key().name().equals("x-pre-deploy")) {
             return Optional.of(entry);
         }

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.MissingNode;
 /** A minimal Docker Engine API client that sends one request per connection. */
 record ApiSocket(Path socket) {
     static final JsonMapper JSON = new JsonMapper();
-    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.1 (\\d{3}) .*");
+    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] (\\d{3}) .*");
 
     /** A response. {@code body} is a missing node if it is not JSON. */
     record Answer(int status, JsonNode body) {}

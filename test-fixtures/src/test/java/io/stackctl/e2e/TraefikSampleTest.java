@@ -30,12 +30,9 @@ class TraefikSampleTest {
         manager = cluster.member(1);
         for (var member : cluster.members()) {
             var engine = member.host().engine().address();
-            make(engine, "traefik:v3.5.0", "sleep 100000");
+            make(engine, "traefik:v3.7.1", "sleep 100000");
             make(engine, "traefik/whoami:v1.11", "hostname > /index.html; exec busybox httpd -f -p 80 -h /");
         }
-        // The sample expects the socket at its default path.
-        manager.host()
-                .run("mkdir /run/stackctl && mount --bind '" + manager.socket().getParent() + "' /run/stackctl");
         cluster.awaitWhole();
     }
 
@@ -75,7 +72,7 @@ class TraefikSampleTest {
         var file = manager.write("docker-compose.yml", Files.readString(SAMPLE));
         var _ = manager.good("deploy", "--resolve-image", "never", "-c", file.toString(), "traefik");
 
-        var tool = "docker -H unix:///run/stackctl/docker.sock ";
+        var tool = "docker -H unix:///var/run/docker.sock ";
         assertThat(inTraefik(tool + "service ls -q --filter label=traefik.enable=true")
                         .lines())
                 .hasSize(1);

@@ -23,6 +23,7 @@ import io.stackctl.node.agent.task.StaleTaskBarrier;
 import io.stackctl.node.agent.task.Sweeper;
 import io.stackctl.node.agent.task.TaskRunner;
 import io.stackctl.node.agent.task.TaskRunnerContext;
+import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Images;
@@ -91,7 +92,8 @@ public final class Worker implements AutoCloseable {
             PortProbe ports,
             Reporter reporter,
             Leases leases,
-            InstantSource clock) {
+            InstantSource clock,
+            TaskSockets sockets) {
         return new Worker(new TaskRunnerContext(
                 owner,
                 runtime,
@@ -109,7 +111,8 @@ public final class Worker implements AutoCloseable {
                 clock,
                 TaskRunnerContext.Retry.USUAL,
                 new Semaphore(AgentLimits.STARTS_IN_FLIGHT, true),
-                Files::exists));
+                Files::exists,
+                sockets));
     }
 
     private static boolean answers(ContainerRuntime runtime) {

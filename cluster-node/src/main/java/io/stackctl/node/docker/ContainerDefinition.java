@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The definition of a task's container: the spec plus the values that the node adds or expands. {@code environment},
@@ -33,6 +34,16 @@ public record ContainerDefinition(
         environment = List.copyOf(environment);
         mounts = List.copyOf(mounts);
         files = List.copyOf(files);
+    }
+
+    public ContainerDefinition withMounts(List<MountSpec> others) {
+        return new ContainerDefinition(name, task, spec, labels, environment, hostname, others, files, networking);
+    }
+
+    public ContainerDefinition withLabel(String key, String value) {
+        var more = new TreeMap<>(labels);
+        more.put(key, value);
+        return new ContainerDefinition(name, task, spec, more, environment, hostname, mounts, files, networking);
     }
 
     ContainerDefinition with(Networking other) {

@@ -16,6 +16,9 @@ public final class Labels {
     public static final String VERSION = "io.stackctl.version";
     public static final String NETWORK = "io.stackctl.network";
 
+    /** Set on a container that has the cluster's socket. The value is the source of the bind mount. */
+    public static final String SOCKET_MOUNT = "io.stackctl.socket-mount";
+
     private Labels() {}
 
     /** Returns {@code <service>.<slot>.<task>} as Docker does. A global task has the node ID in place of the slot. */

@@ -4,6 +4,7 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.SocketMount;
 import io.stackctl.node.rules.Firewall;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.tunnel.Tunnels;
@@ -48,7 +49,7 @@ record FormerNode(
     }
 
     /**
-     * Stops and removes the node's containers and networks, and unmounts its secrets.
+     * Stops and removes the node's containers and networks, and unmounts its secrets and the tasks' socket.
      *
      * @param grace the stop grace period for containers
      * @return what could not be removed, with reasons
@@ -56,7 +57,12 @@ record FormerNode(
     List<String> clear(Duration grace) {
         var left = new ArrayList<String>();
         identity.ifPresent(node -> left.addAll(clearEngine(node, grace)));
-        SecretsTmpfs.drop(config.runDirectory().resolve(Membership.SECRETS)).ifPresent(left::add);
+        new SecretsDirectory(config.runDirectory()).drop().ifPresent(left::add);
+        try {
+            new SocketMount(config.dockerSocket()).remove();
+        } catch (IOException failure) {
+            left.add("the tasks' Docker API socket (" + failure.getMessage() + ")");
+        }
         return List.copyOf(left);
     }
 

@@ -12,6 +12,7 @@ import io.stackctl.node.agent.LocalState;
 import io.stackctl.node.agent.Worker;
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.link.GrpcManagerLink;
+import io.stackctl.node.agent.task.ClusterSockets;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
@@ -70,7 +71,7 @@ public final class Membership implements AutoCloseable {
     static final String CERTIFICATES = "certificates";
     static final String MANAGERS = "managers";
     static final String PEERS = "peers";
-    static final String SECRETS = "secrets";
+
     private static final Path RESOLV_CONF = Path.of("/etc/resolv.conf");
 
     private final NodeIdentity identity;
@@ -124,7 +125,16 @@ public final class Membership implements AutoCloseable {
                 retries);
         var reporter = new Reporter();
         var leases = Leases.at(DataFiles.lease(config.dataDirectory()));
-        this.worker = Worker.on(owner, runtime, files, tunnels, network, reporter, leases, InstantSource.system());
+        this.worker = Worker.on(
+                owner,
+                runtime,
+                files,
+                tunnels,
+                network,
+                reporter,
+                leases,
+                InstantSource.system(),
+                new ClusterSockets(config.engine(), config.dockerSocket()));
         this.certificate = new OwnCertificate(loops, found);
         this.manager = manages(found)
                 ? Optional.of(new ManagerRole(
@@ -194,7 +204,7 @@ public final class Membership implements AutoCloseable {
             FatalExit fatal)
             throws StoreException {
         try {
-            var files = SecretFiles.at(config.runDirectory().resolve(SECRETS), new TmpfsMount());
+            var files = SecretFiles.at(new SecretsDirectory(config.runDirectory()).prepare(), new TmpfsMount());
             var certificates = certificates(config, keys);
             var found = certificates.read();
             var next = found.isPresent() ? ManagerLogDirectory.prepared(config, identity, keys, found.get()) : identity;

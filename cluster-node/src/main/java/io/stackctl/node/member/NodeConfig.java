@@ -10,7 +10,7 @@ import java.util.Optional;
  * The daemon's configuration, from its command line and environment.
  *
  * @param dataDirectory holds the node's identity, Raft log and snapshots; survives reboots
- * @param runDirectory holds the local socket and the tmpfs for secret files; empty after a reboot
+ * @param runDirectory holds the local sockets; the tmpfs for secret files is next to it; empty after a reboot
  * @param socket where the CLI and this node's agent reach the daemon
  * @param credentials the directory in which a supervisor passes secrets to the daemon; systemd's CREDENTIALS_DIRECTORY
  * @param engine the engine's address, such as {@code unix:///var/run/docker.sock}
@@ -44,6 +44,11 @@ public record NodeConfig(
         this(dataDirectory, runDirectory, socket, engine, credentials, Optional.empty(), Optional.empty());
     }
 
+    /** Where the daemon serves the Docker Engine API. */
+    public Path dockerSocket() {
+        return runDirectory.resolve("docker.sock");
+    }
+
     private static final String CREDENTIALS = "CREDENTIALS_DIRECTORY";
     private static final String DATA = "/var/lib/stackctl";
     private static final String RUN = "/run/stackctl";
@@ -68,7 +73,7 @@ public record NodeConfig(
             The stackctl daemon. Runs on every node, usually started by `stackctl swarm init` or by its systemd unit.
 
               --data-dir DIR         Directory for the node's identity, Raft log and snapshots (default /var/lib/stackctl)
-              --run-dir DIR          Directory for the socket and secret files, cleared on reboot (default /run/stackctl)
+              --run-dir DIR          Directory for the sockets (default /run/stackctl); secret files go in DIR-private
               --host unix://PATH     Local socket for the CLI (default RUN_DIR/stackctl.sock)
               --docker-host ADDRESS  Address of the local Docker Engine (default unix:///var/run/docker.sock)
               --metrics-addr [HOST:]PORT

@@ -9,6 +9,7 @@ import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FileErrors;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cli.stack.PlanPrinter;
+import io.stackctl.cli.stack.SocketNotes;
 import io.stackctl.cli.wait.WaitOptions;
 import io.stackctl.convert.StackExport;
 import io.stackctl.spec.ServiceSpec;
@@ -147,7 +148,9 @@ public final class ImportCommand implements Callable<Integer> {
             write(imported.spec());
             imported.notes().forEach(context::tell);
             if (!deploy) {
-                context.print(PlanPrinter.text(client.plan(StackRequest.preview(context, imported)), List.of()));
+                context.print(PlanPrinter.text(
+                        client.plan(StackRequest.preview(context, imported)),
+                        SocketNotes.of(imported.spec().services())));
                 return ExitCode.SUCCESS;
             }
             if (client.stacks().stream().anyMatch(there -> there.stack().name().equals(stack))) {

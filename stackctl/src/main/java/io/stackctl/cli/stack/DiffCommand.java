@@ -7,6 +7,7 @@ import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.compose.StackInput;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -74,11 +75,15 @@ public final class DiffCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var preview = client.plan(question);
             var plan = preview.plan();
+            var notes = Stream.concat(
+                            input.nowHonoured().stream(),
+                            SocketNotes.of(question.stack().services()).stream())
+                    .toList();
             context.print(
                     switch (look) {
-                        case TEXT -> PlanPrinter.text(preview, input.nowHonoured());
-                        case MARKDOWN -> PlanPrinter.markdown(preview, input.nowHonoured(), showValues);
-                        case JSON -> PlanJson.of(preview, input.nowHonoured());
+                        case TEXT -> PlanPrinter.text(preview, notes);
+                        case MARKDOWN -> PlanPrinter.markdown(preview, notes, showValues);
+                        case JSON -> PlanJson.of(preview, notes);
                     });
             return (exitCode && plan.to() != plan.from() ? ExitCode.CHANGES : ExitCode.SUCCESS).number();
         }

@@ -23,6 +23,7 @@ import io.stackctl.node.agent.task.RegistryCredentialCache;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.StaleTaskBarrier;
 import io.stackctl.node.agent.task.TaskRunnerContext;
+import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.docker.Images;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.SecretFiles;
@@ -128,7 +129,8 @@ public final class Bench implements AutoCloseable {
                 () -> Instant.EPOCH,
                 new TaskRunnerContext.Retry(ENGINE_TRIES, Duration.ofMillis(1), Duration.ofMillis(5)),
                 new Semaphore(AgentLimits.STARTS_IN_FLIGHT),
-                path -> !missingPaths.contains(path));
+                path -> !missingPaths.contains(path),
+                TaskSockets.UNCHANGED);
     }
 
     /** Simulates a daemon restart, which loses all in-memory state. */

@@ -16,6 +16,7 @@ import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.node.agent.task.PortProbe;
 import io.stackctl.node.agent.task.Reporter;
+import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.docker.DockerRuntime;
 import io.stackctl.node.docker.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
@@ -77,7 +78,8 @@ class DockerCommandsTest {
                 PortProbe.ALL_FREE,
                 reporter,
                 leases,
-                InstantSource.system());
+                InstantSource.system(),
+                TaskSockets.UNCHANGED);
         var disk = new LocalState(directory.resolve("assignment"));
         follower = new DesiredStateApplier(worker, reporter, _ -> dataPlaneUpdates.incrementAndGet(), disk, _ -> {});
         worker.start();

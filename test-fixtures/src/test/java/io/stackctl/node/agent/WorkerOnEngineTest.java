@@ -23,6 +23,7 @@ import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.node.agent.task.PortProbe;
 import io.stackctl.node.agent.task.Reporter;
+import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.docker.ContainerRuntime.LogFrame;
 import io.stackctl.node.docker.ContainerRuntime.LogQuery;
 import io.stackctl.node.docker.DockerRuntime;
@@ -102,7 +103,16 @@ class WorkerOnEngineTest {
         reporter = new Reporter();
         runtime = new DockerRuntime(URI.create(engine.host()), OWNER);
         var leases = Leases.at(secrets.resolveSibling("lease"));
-        worker = Worker.on(OWNER, runtime, files, NetworkJoiner.NONE, PortProbe.ALL_FREE, reporter, leases, CLOCK);
+        worker = Worker.on(
+                OWNER,
+                runtime,
+                files,
+                NetworkJoiner.NONE,
+                PortProbe.ALL_FREE,
+                reporter,
+                leases,
+                CLOCK,
+                TaskSockets.UNCHANGED);
         worker.start();
     }
 

@@ -35,10 +35,15 @@ final class ContainerStart {
     }
 
     void run(TaskAssignment task, ContainerState container) throws RuntimeFailure, InterruptedException {
-        var missing = MountRules.missing(task.spec().container().mounts(), tools.onDisk());
+        var spec = task.spec().container();
+        var fromHost = spec.mounts().stream()
+                .filter(mount -> !tools.sockets().redirects(spec, mount))
+                .toList();
+        var missing = MountRules.missing(fromHost, tools.onDisk());
         if (missing.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, missing.get());
         }
+        tools.sockets().beforeStart(spec);
         tools.starts().acquire();
         outage.starts();
         neverRan = false;

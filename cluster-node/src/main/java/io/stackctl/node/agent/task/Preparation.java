@@ -130,7 +130,7 @@ final class Preparation {
     private Created create(
             TaskAssignment task, List<NetworkAssignment> networks, List<FileBind> binds, TaskTemplate template)
             throws RuntimeFailure, InterruptedException {
-        var order = ContainerDefinitions.of(task, tools.owner(), networks, binds, template);
+        var order = tools.sockets().redirect(ContainerDefinitions.of(task, tools.owner(), networks, binds, template));
         var complaint = MountRules.complaint(order.mounts());
         if (complaint.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, complaint.get());

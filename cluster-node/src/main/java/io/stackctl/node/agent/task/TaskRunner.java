@@ -231,6 +231,7 @@ public final class TaskRunner implements Runnable {
             case CREATED -> orders.confirmed() ? start(orders.assignment(), container) : Next.SIGNAL;
             case RUNNING -> {
                 movedName.look(orders.assignment(), container, tracker);
+                OutdatedSocketCheck.look(tools.sockets(), orders.assignment().spec(), container, tracker);
                 yield watchRunning(orders.assignment(), container);
             }
             case EXITED, DEAD -> {

@@ -38,7 +38,8 @@ public record TaskRunnerContext(
         InstantSource clock,
         Retry retry,
         Semaphore starts,
-        Predicate<Path> onDisk) {
+        Predicate<Path> onDisk,
+        TaskSockets sockets) {
     /** The retry policy for engine calls. */
     public record Retry(int tries, Duration first, Duration longest) {
         public static final Retry USUAL =

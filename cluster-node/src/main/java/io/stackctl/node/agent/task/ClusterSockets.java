@@ -1,0 +1,90 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.SocketMount;
+import io.stackctl.spec.ContainerSpec;
+import io.stackctl.spec.DockerSocket;
+import io.stackctl.spec.MountSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Optional;
+
+/** Gives the cluster's socket to tasks that bind the engine's socket, or the daemon's socket as a single file. */
+public final class ClusterSockets implements TaskSockets {
+    private final String engine;
+    private final String daemon;
+    private final SocketMount mount;
+
+    /**
+     * @param engine the engine's address, such as {@code unix:///var/run/docker.sock}
+     * @param daemon the socket on which the daemon serves the Docker API
+     */
+    public ClusterSockets(String engine, Path daemon) {
+        this.engine = engine;
+        this.daemon = daemon.toString();
+        this.mount = new SocketMount(daemon);
+    }
+
+    @Override
+    public boolean redirects(ContainerSpec container, MountSpec mount) {
+        if (!(mount instanceof MountSpec.Bind bind)) {
+            return false;
+        }
+        var source = bind.source();
+        boolean ofEngine = DockerSocket.isEnginePath(source) || engine.equals("unix://" + source);
+        boolean ofDaemon = source.equals(daemon) || source.equals("/var" + daemon);
+        return ofEngine ? DockerSocket.of(container) == DockerSocket.CLUSTER : ofDaemon;
+    }
+
+    @Override
+    public ContainerDefinition redirect(ContainerDefinition container) throws RuntimeFailure {
+        var spec = container.spec().container();
+        if (!redirectsAny(spec)) {
+            return container;
+        }
+        try {
+            mount.publish();
+        } catch (IOException failure) {
+            throw unavailable(failure);
+        }
+        // The definition's mounts are those of the spec, in order, with placeholders expanded.
+        var mounts = new ArrayList<>(container.mounts());
+        for (int i = 0; i < mounts.size(); i++) {
+            if (redirects(spec, spec.mounts().get(i))) {
+                var asked = mounts.get(i);
+                mounts.set(
+                        i,
+                        new MountSpec.Bind(
+                                mount.path().toString(),
+                                asked.target(),
+                                asked.readOnly(),
+                                Optional.of("rslave"),
+                                false));
+            }
+        }
+        return container
+                .withMounts(mounts)
+                .withLabel(Labels.SOCKET_MOUNT, mount.path().toString());
+    }
+
+    @Override
+    public void beforeStart(ContainerSpec container) throws RuntimeFailure {
+        if (redirectsAny(container)) {
+            try {
+                mount.retain();
+            } catch (IOException failure) {
+                throw unavailable(failure);
+            }
+        }
+    }
+
+    private static RuntimeFailure unavailable(IOException failure) {
+        return new RuntimeFailure(
+                RuntimeFailure.Kind.BROKEN,
+                "cannot mount the cluster's Docker API socket (" + failure
+                        + "); check the daemon's log on the node, or set x-docker-socket: engine");
+    }
+}

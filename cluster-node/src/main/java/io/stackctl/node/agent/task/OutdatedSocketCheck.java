@@ -1,0 +1,21 @@
+package io.stackctl.node.agent.task;
+
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.spec.DockerSocket;
+import io.stackctl.spec.ServiceSpec;
+
+/** Warns about a container that an earlier version created with the socket as specified. An upgrade does not restart it. */
+final class OutdatedSocketCheck {
+    private OutdatedSocketCheck() {}
+
+    static void look(TaskSockets sockets, ServiceSpec spec, ContainerState container, TaskStatusTracker tracker) {
+        if (container.label(Labels.SOCKET_MOUNT).isEmpty() && sockets.redirectsAny(spec.container())) {
+            tracker.warns(
+                    DockerSocket.OUTDATED
+                            + " does not reach the cluster; to replace the task, run stackctl service update --force "
+                            + spec.name(),
+                    true);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.stackctl.compose;
+
+import io.stackctl.compose.model.Located;
+import io.stackctl.diagnostic.Code;
+import io.stackctl.spec.DockerSocket;
+import io.stackctl.yaml.Yaml;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Validates {@code x-docker-socket}, which is shorthand for the container label {@link DockerSocket#LABEL}. */
+final class DockerSocketForm {
+    static final String KEY = "x-docker-socket";
+
+    private static final List<String> VALUES = List.of(DockerSocket.CLUSTER.text(), DockerSocket.ENGINE.text());
+
+    private DockerSocketForm() {}
+
+    static Optional<Yaml> apply(Yaml value, Context context) {
+        return value instanceof Yaml.Scalar
+                        && Forms.print(value).filter(VALUES::contains).isPresent()
+                ? Optional.of(value)
+                : context.refuse(
+                        value.span(),
+                        Code.INVALID_VALUE,
+                        "`" + KEY + "` must be `cluster` or `engine`",
+                        "use `engine` for the node's plain Docker Engine");
+    }
+
+    /** Returns the service's container labels. The key overrides the label; the default needs no label. */
+    static SortedMap<String, String> labels(ValueReader service) {
+        var labels = new TreeMap<>(service.pairs("labels"));
+        service.located(KEY).map(Located::value).ifPresent(socket -> {
+            if (socket.equals(DockerSocket.ENGINE.text())) {
+                labels.put(DockerSocket.LABEL, socket);
+            } else {
+                labels.remove(DockerSocket.LABEL);
+            }
+        });
+        return Collections.unmodifiableSortedMap(labels);
+    }
+}
