@@ -87,7 +87,10 @@ public final class ApiServer implements AutoCloseable {
     private static void open(Path socket) throws IOException {
         try {
             var group = socket.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(GROUP);
-            Files.getFileAttributeView(socket, PosixFileAttributeView.class).setGroup(group);
+            // Only root may give a file to an arbitrary group. The daemon always runs as root, but its tests may not.
+            if (Files.getAttribute(socket, "unix:uid").equals(0)) {
+                Files.getFileAttributeView(socket, PosixFileAttributeView.class).setGroup(group);
+            }
         } catch (UserPrincipalNotFoundException noSuchGroup) {
             // Without the group, only root can use the socket, as with the engine's socket.
         }

@@ -128,7 +128,10 @@ class TaskFilesTest {
 
     private static FileReference file(String name, String target, Optional<String> driver) {
         var version = new ContentVersion("1").templated(driver);
-        return new FileReference(name, Optional.of(version), target, "0", "0", 0444);
+        // Owned by the current user, so that the test needs no root.
+        var user = new com.sun.security.auth.module.UnixSystem();
+        return new FileReference(
+                name, Optional.of(version), target, Long.toString(user.getUid()), Long.toString(user.getGid()), 0444);
     }
 
     private static Bytes bytes(String text) {
