@@ -72,6 +72,7 @@ public final class Commands {
             group("secret", "Manage secrets", ContentCommands.of(ContentKind.SECRET)),
             group("service", "Manage services", ServiceCommands.ALL),
             group("network", "Manage networks", NetworkCommands.ALL),
+            group("volume", "Manage volumes", VolumeCommands.ALL),
             group("node", "Manage nodes", NodeCommands.NODE),
             group("swarm", "Manage the swarm", NodeCommands.SWARM),
             group("cluster", "Back up, restore and recover the cluster", ClusterCommands.ALL),

@@ -45,7 +45,9 @@ final class CliReference {
                     List.of("ls", "services", "ps", "history", "logs", "events", "top", "inspect", "dashboard")),
             new Category("Work with containers", List.of("exec", "attach", "run", "cp")),
             new Category("Compose files and migration", List.of("validate", "explain", "convert", "export", "import")),
-            new Category("Services, networks, secrets and configs", List.of("service", "network", "secret", "config")),
+            new Category(
+                    "Services, networks, volumes, secrets and configs",
+                    List.of("service", "network", "volume", "secret", "config")),
             new Category("Administer the cluster", List.of("swarm", "node", "cluster", "doctor", "info")),
             new Category("Configure the CLI", List.of("context", "completion", "version", "help", "dial-stdio")));
 

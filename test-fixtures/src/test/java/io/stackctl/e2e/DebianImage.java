@@ -13,7 +13,12 @@ final class DebianImage {
 
     /** Imports the image into the engine of every host. {@code programs}: absolute paths. */
     static void load(Lab lab, String image, PackageLayer packages, String... programs) {
-        var archive = archive(lab.hosts().getFirst(), packages, "", programs);
+        load(lab, image, packages, "", List.of(programs));
+    }
+
+    /** As above. {@code moreFiles}: shell commands that add files below {@code /image}. */
+    static void load(Lab lab, String image, PackageLayer packages, String moreFiles, List<String> programs) {
+        var archive = archive(lab.hosts().getFirst(), packages, moreFiles, programs.toArray(String[]::new));
         lab.onEach(host -> importInto(host, archive, image));
     }
 

@@ -51,6 +51,7 @@ import io.stackctl.wire.proto.RaftGrpc;
 import io.stackctl.wire.proto.RemoveNodeRequest;
 import io.stackctl.wire.proto.RenewalsGrpc;
 import io.stackctl.wire.proto.UpdateNodeRequest;
+import io.stackctl.wire.proto.VolumesGrpc;
 import io.stackctl.wire.proto.WatchStackRequest;
 import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
@@ -92,6 +93,7 @@ class EveryCallTest {
         OPERATIONS,
         PROBES,
         COMMANDS,
+        VOLUMES,
         EVENTS,
         DAEMON,
         RAFT;
@@ -105,6 +107,7 @@ class EveryCallTest {
                 case OPERATIONS -> OperationsGrpc.getServiceDescriptor();
                 case PROBES -> NodeProbesGrpc.getServiceDescriptor();
                 case COMMANDS -> CommandsGrpc.getServiceDescriptor();
+                case VOLUMES -> VolumesGrpc.getServiceDescriptor();
                 case EVENTS -> EventsGrpc.getServiceDescriptor();
                 case DAEMON -> DaemonGrpc.getServiceDescriptor();
                 case RAFT -> RaftGrpc.getServiceDescriptor();
@@ -348,18 +351,19 @@ class EveryCallTest {
             case CLIENT, REVOKED_CLIENT ->
                 switch (service) {
                     case JOINING -> Answer.LET_IN;
-                    case CONTROL, OPERATIONS, PROBES, COMMANDS, EVENTS, DAEMON ->
+                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, EVENTS, DAEMON ->
                         identity == Identity.CLIENT ? Answer.LET_IN : Answer.WAS_REVOKED;
                     case RENEWALS, AGENTS, RAFT -> Answer.NOT_A_NODE;
                 };
             case WORKER, DEMOTED ->
                 switch (service) {
                     case JOINING, RENEWALS, AGENTS -> Answer.LET_IN;
-                    case CONTROL, OPERATIONS, PROBES, COMMANDS, EVENTS, DAEMON, RAFT -> Answer.NOT_A_MANAGER;
+                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, EVENTS, DAEMON, RAFT -> Answer.NOT_A_MANAGER;
                 };
             case REMOVED ->
                 switch (service) {
-                    case RENEWALS, AGENTS, CONTROL, OPERATIONS, PROBES, COMMANDS, EVENTS, DAEMON -> Answer.WAS_REMOVED;
+                    case RENEWALS, AGENTS, CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, EVENTS, DAEMON ->
+                        Answer.WAS_REMOVED;
                     case JOINING -> Answer.LET_IN;
                     // Decided by the list of removed nodes, because a node that is merely unknown may be newer than
                     // this state.

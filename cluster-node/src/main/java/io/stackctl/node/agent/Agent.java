@@ -99,7 +99,8 @@ public final class Agent implements AutoCloseable {
         this.describer = new NodeDescriber(runtime, plane, path, settings.formats());
         this.clients = new ClientRequests(
                 new TaskLogs(settings.owner().node(), link, worker, runtime),
-                new TaskCommands(link, worker, runtime, worker.processes()));
+                new TaskCommands(link, worker, runtime, worker.processes()),
+                new VolumeCommands(link, runtime));
         this.ways = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::encryptedWay);
         this.host = new HostProber(plane::holder, plane::firewallFaults);
         this.follower = new DesiredStateApplier(worker, reporter, plane, disk, this::followed);

@@ -2,14 +2,16 @@ package io.stackctl.node.agent;
 
 import io.stackctl.wire.proto.ManagerMessage;
 
-/** Dispatches the log and exec requests that managers forward to this node for their clients. */
-record ClientRequests(TaskLogs logs, TaskCommands commands) {
+/** Dispatches the log, exec and volume requests that managers forward to this node for their clients. */
+record ClientRequests(TaskLogs logs, TaskCommands commands, VolumeCommands volumes) {
     /** Starts or cancels a request without blocking. Ignores other messages. */
     void take(ManagerMessage message) {
         if (message.hasLogs()) {
             logs.publish(message.getLogs());
         } else if (message.hasCancelLogs()) {
             logs.cancel(message.getCancelLogs().getId());
+        } else if (message.getCommand().getStart().hasVolume()) {
+            volumes.start(message.getCommand());
         } else if (message.hasCommand()) {
             commands.start(message.getCommand());
         }
@@ -20,11 +22,13 @@ record ClientRequests(TaskLogs logs, TaskCommands commands) {
      * session.
      */
     void sessionOver() {
+        volumes.cancelAll();
         logs.cancelAll();
     }
 
     void close() {
         logs.cancelAll();
         commands.cancelAll();
+        volumes.cancelAll();
     }
 }

@@ -109,6 +109,7 @@ final class TaskCommands {
             case TAKE -> container.take(start.getTake());
             case PUT -> container.put(start.getPut());
             case USE_NOT_SET, WATCH -> container.exec(order(start));
+            case VOLUME -> throw new IllegalStateException("volume orders are dispatched to VolumeCommands");
         };
     }
 
@@ -207,7 +208,7 @@ final class TaskCommands {
             case INPUT -> command.write(input.getInput().toByteArray());
             case END -> command.endInput();
             case SIZE -> command.resize(size(input.getSize()));
-            case START, KIND_NOT_SET -> {
+            case START, ACTIVATE, KIND_NOT_SET -> {
                 // Ignore input kinds added by newer clients.
             }
         }

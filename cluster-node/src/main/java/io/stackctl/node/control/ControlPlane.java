@@ -45,6 +45,7 @@ import io.stackctl.node.control.session.CertificateService;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.control.session.LogBroker;
 import io.stackctl.node.control.session.RenewalService;
+import io.stackctl.node.control.volume.VolumeService;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.metrics.ManagerMetricsSnapshot;
 import io.stackctl.node.store.Quorum;
@@ -80,6 +81,7 @@ public final class ControlPlane implements AutoCloseable {
     private final ControlService control;
     private final ConnectivityService ways;
     private final CommandService commands;
+    private final VolumeService volumes;
     private final EventLog happened;
     private final EventService events;
     private final OperationService operations;
@@ -130,6 +132,7 @@ public final class ControlPlane implements AutoCloseable {
         var running = new CommandBroker();
         this.agents = new AgentService(publisher, loop, broker, running, leader, peers);
         this.commands = new CommandService(publisher, loop, agents, running, ids);
+        this.volumes = new VolumeService(publisher, loop, agents, running);
         var logs = new TaskLogs(publisher, agents, broker, ids, loop::leadership);
         var locks = new StackLocks(loop::leadership, InstantSource.system());
         this.certificates = new Certificates(publisher::state, peers::votesAs, InstantSource.system(), own);
@@ -182,6 +185,7 @@ public final class ControlPlane implements AutoCloseable {
                 forwarded(operations),
                 forwarded(ways),
                 forwarded(commands),
+                forwarded(volumes),
                 forwarded(events),
                 agents);
     }
@@ -199,6 +203,7 @@ public final class ControlPlane implements AutoCloseable {
         port.serve(forwarded(operations), Access.OPERATOR);
         port.serve(forwarded(ways), Access.OPERATOR);
         port.serve(forwarded(commands), Access.OPERATOR);
+        port.serve(forwarded(volumes), Access.OPERATOR);
         port.serve(forwarded(events), Access.OPERATOR);
         peers.raft().ifPresent(raft -> port.serve(raft, Access.PEER));
     }

@@ -136,6 +136,11 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Returns the client operations on a container, without checking that it exists. */
     ContainerOperations uses(String container);
 
+    /** Returns the engine's volumes; empty if the runtime has none. */
+    default Optional<EngineVolumes> volumes() {
+        return Optional.empty();
+    }
+
     @Override
     void close();
 

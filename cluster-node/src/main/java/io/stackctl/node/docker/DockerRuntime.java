@@ -323,6 +323,11 @@ public final class DockerRuntime implements ContainerRuntime {
         return new EngineContainerOperations(http, container);
     }
 
+    @Override
+    public Optional<EngineVolumes> volumes() {
+        return Optional.of(new EngineVolumes(http));
+    }
+
     private static ObjectNode filters() {
         return ContainerRequest.object();
     }

@@ -18,6 +18,7 @@ import io.stackctl.wire.proto.NodeProbesGrpc;
 import io.stackctl.wire.proto.OperationsGrpc;
 import io.stackctl.wire.proto.Problem;
 import io.stackctl.wire.proto.ProblemKind;
+import io.stackctl.wire.proto.VolumesGrpc;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +56,7 @@ public final class SwitchedServices extends HandlerRegistry {
                 ControlGrpc.getServiceDescriptor(),
                 OperationsGrpc.getServiceDescriptor(),
                 CommandsGrpc.getServiceDescriptor(),
+                VolumesGrpc.getServiceDescriptor(),
                 EventsGrpc.getServiceDescriptor(),
                 NodeProbesGrpc.getServiceDescriptor(),
                 AgentsGrpc.getServiceDescriptor());

@@ -338,6 +338,11 @@ public final class ClusterClient implements AutoCloseable {
         return new ContainerClient(channel);
     }
 
+    /** Returns the client for volumes, on the same connection. */
+    public VolumeClient volumes() {
+        return new VolumeClient(channel);
+    }
+
     public Responses.DaemonStatus status() throws ClusterException {
         return Calls.once(() -> ResponseMessages.status(daemon().status(DaemonStatusRequest.getDefaultInstance())));
     }

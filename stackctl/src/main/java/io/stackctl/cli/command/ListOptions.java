@@ -27,4 +27,9 @@ public final class ListOptions {
         boolean usual = wanted.equals(new Output.Table(Optional.empty())) && !quiet.quiet;
         return new Listing(layout, usual ? new Output.Template(row) : wanted, quiet.quiet);
     }
+
+    /** Whether the user asked for {@code --quiet} without a template. */
+    public boolean namesOnly() {
+        return quiet.quiet && format.format.isEmpty();
+    }
 }

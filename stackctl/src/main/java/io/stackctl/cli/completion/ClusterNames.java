@@ -6,6 +6,7 @@ import io.stackctl.cli.client.ContentKind;
 import io.stackctl.cli.client.NetworkState;
 import io.stackctl.cli.client.Responses.StoredContent;
 import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.VolumeState;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.NamedContexts.NamedContext;
@@ -17,23 +18,25 @@ import java.util.Optional;
 public final class ClusterNames {
     private static final Map<String, Question> QUESTIONS = Map.of(
             "STACK",
-                    client -> client.stacks().stream()
-                            .map(one -> one.stack().name())
-                            .toList(),
+            client -> client.stacks().stream().map(one -> one.stack().name()).toList(),
             "SERVICE",
-                    client -> client.services(Optional.empty(), List.of()).services().stream()
-                            .map(ServiceState::name)
-                            .toList(),
+            client -> client.services(Optional.empty(), List.of()).services().stream()
+                    .map(ServiceState::name)
+                    .toList(),
             "NODE",
-                    client -> client.nodes().nodes().stream()
-                            .map(node -> node.description().hostname())
-                            .toList(),
+            client -> client.nodes().nodes().stream()
+                    .map(node -> node.description().hostname())
+                    .toList(),
             "NETWORK",
-                    client -> client.networks().list().stream()
-                            .map(NetworkState::name)
-                            .toList(),
-            "SECRET", client -> contents(client, ContentKind.SECRET),
-            "CONFIG", client -> contents(client, ContentKind.CONFIG));
+            client -> client.networks().list().stream().map(NetworkState::name).toList(),
+            "VOLUME",
+            client -> client.volumes().list(List.of(), false).volumes().stream()
+                    .map(VolumeState::name)
+                    .toList(),
+            "SECRET",
+            client -> contents(client, ContentKind.SECRET),
+            "CONFIG",
+            client -> contents(client, ContentKind.CONFIG));
 
     private final CommandContext context;
 

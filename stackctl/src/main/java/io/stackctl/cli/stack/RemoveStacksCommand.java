@@ -4,9 +4,11 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Responses.Removed;
 import io.stackctl.cli.client.Responses.RemovedObject;
 import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.StackNames;
 import io.stackctl.cli.output.NaturalOrder;
+import io.stackctl.cli.volume.VolumeRemoval;
 import io.stackctl.cli.wait.WaitOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code stackctl rm}. */
@@ -23,8 +26,10 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl rm demo",
             "  stackctl rm --detach demo shop",
+            "  stackctl rm --volumes demo",
             "",
-            "Waits until all tasks have stopped. Named volumes and external objects are never removed."
+            "Waits until all tasks have stopped. Named volumes are kept unless you use --volumes.",
+            "External objects are never removed."
         })
 public final class RemoveStacksCommand implements Callable<Integer> {
     /** The order in which Docker prints removed objects. */
@@ -34,6 +39,16 @@ public final class RemoveStacksCommand implements Callable<Integer> {
 
     @Parameters(arity = "1..*", paramLabel = "STACK", description = "Stack names")
     private List<String> stacks = new ArrayList<>();
+
+    @Option(
+            names = {"-v", "--volumes"},
+            description = "Also delete the stack's named volumes on all nodes; lists them and asks first")
+    private boolean volumes;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask before deleting volumes")
+    private boolean yes;
 
     @Mixin
     private final WaitOptions wait = new WaitOptions();
@@ -50,22 +65,38 @@ public final class RemoveStacksCommand implements Callable<Integer> {
         for (String stack : stacks) {
             StackNames.check(stack);
         }
-        try (var client = context.connect()) {
-            Removed removed = remove(client);
-            for (String stack : stacks) {
-                tell(client, removed, stack);
-            }
-            var gone = stacks.stream()
-                    .filter(stack -> !removed.notFound().contains(stack))
-                    .distinct()
-                    .toList();
-            if (wait.detach || gone.isEmpty()) {
-                return ExitCode.SUCCESS.number();
-            }
-            return new RemovalWait(context, client, wait)
-                    .run(gone, removed.revision())
-                    .number();
+        if (volumes && wait.detach) {
+            throw CommandException.error("--volumes cannot be used with --detach, because the tasks must stop first");
         }
+        try (var client = context.connect()) {
+            if (!volumes) {
+                return removeAndWait(client).number();
+            }
+            var data = VolumeRemoval.ofStacks(context, client, stacks);
+            if (!yes) {
+                data.confirm();
+            }
+            var code = removeAndWait(client);
+            if (code == ExitCode.SUCCESS) {
+                data.runForStacks();
+            }
+            return code.number();
+        }
+    }
+
+    private ExitCode removeAndWait(ClusterClient client) throws Exception {
+        Removed removed = remove(client);
+        for (String stack : stacks) {
+            tell(client, removed, stack);
+        }
+        var gone = stacks.stream()
+                .filter(stack -> !removed.notFound().contains(stack))
+                .distinct()
+                .toList();
+        if (wait.detach || gone.isEmpty()) {
+            return ExitCode.SUCCESS;
+        }
+        return new RemovalWait(context, client, wait).run(gone, removed.revision());
     }
 
     /** Holds the lock only for the request, because a new deploy can run while the old stack is being removed. */

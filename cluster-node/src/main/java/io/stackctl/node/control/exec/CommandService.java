@@ -96,6 +96,11 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         }
 
         private void start(ExecStart start) throws StatusException, InterruptedException {
+            if (start.hasVolume()) {
+                throw Status.INVALID_ARGUMENT
+                        .withDescription("volumes are accessed through the Volumes service")
+                        .asException();
+            }
             if (broker.size() >= ExecLimits.COMMANDS) {
                 throw Status.RESOURCE_EXHAUSTED
                         .withDescription(
@@ -124,7 +129,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                 var use = switch (start.getUseCase()) {
                     case ATTACH -> "attach";
                     case TAKE, PUT -> "copy";
-                    case USE_NOT_SET, LOOK, WATCH -> "exec";
+                    case USE_NOT_SET, LOOK, WATCH, VOLUME -> "exec";
                 };
                 LOG.info("{}: {} in task {}", who, use, task.id());
                 var _ = loop.ask(new RecordTaskAccess(new RequestId(id), task.key(), use, "by " + who));

@@ -1,0 +1,118 @@
+package io.stackctl.node.agent;
+
+import io.stackctl.node.agent.link.ManagerLink;
+import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.wire.proto.ExecOutput;
+import io.stackctl.wire.proto.ExecRequest;
+import io.stackctl.wire.proto.VolumeOrder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the volume orders of a manager, each on its own stream and thread. */
+final class VolumeCommands {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeCommands.class);
+
+    private static final Duration CLEANUP_WAIT = Duration.ofMinutes(1);
+
+    private final ManagerLink link;
+    private final ContainerRuntime runtime;
+    private final Map<String, Thread> running = new ConcurrentHashMap<>();
+    private final Set<String> writing = new HashSet<>();
+
+    VolumeCommands(ManagerLink link, ContainerRuntime runtime) {
+        this.link = link;
+        this.runtime = runtime;
+    }
+
+    /** Starts the order without blocking. A virtual thread would occupy its carrier while it waits for a pipe. */
+    void start(ExecRequest request) {
+        var thread =
+                Thread.ofPlatform().daemon().name("volume-" + request.getId()).unstarted(() -> run(request));
+        running.put(request.getId(), thread);
+        thread.start();
+    }
+
+    void cancelAll() {
+        running.values().forEach(Thread::interrupt);
+    }
+
+    private void run(ExecRequest request) {
+        try (var stream = link.openCommand()) {
+            if (stream.send(ExecOutput.newBuilder()
+                            .setRequestId(request.getId())
+                            .build())
+                    && stream.send(outcome(request.getStart().getVolume(), stream))) {
+                stream.finish();
+                while (stream.receive().isPresent()) {
+                    // The manager closes the stream after it has received everything.
+                }
+            }
+        } catch (LinkBroken broken) {
+            LOG.debug("the stream of a volume operation has ended: {}", broken.getMessage());
+        } catch (InterruptedException _) {
+            // The session has ended, and with it the manager's side of the operation.
+        } finally {
+            running.remove(request.getId());
+        }
+    }
+
+    private ExecOutput outcome(VolumeOrder order, ManagerLink.CommandStream stream)
+            throws LinkBroken, InterruptedException {
+        try {
+            if (running.size() > AgentLimits.COMMANDS) {
+                throw new IOException("the node is already running " + AgentLimits.COMMANDS + " volume operations");
+            }
+            var engine = runtime.volumes().orElseThrow(() -> new IOException("the node's runtime has no volumes"));
+            var access = new VolumeAccess(engine, stream);
+            switch (order.getKindCase()) {
+                case LIST -> access.list(order.getList());
+                case READ -> access.read(order.getRead());
+                case WRITE -> exclusively(order.getWrite().getName(), () -> access.write(order.getWrite()));
+                case REMOVE -> exclusively(order.getRemove(), () -> access.remove(order.getRemove()));
+                case KIND_NOT_SET -> throw new IOException("the daemon is too old for this operation; upgrade it");
+            }
+            return ExecOutput.newBuilder().setExitCode(0).build();
+        } catch (RuntimeFailure | IOException failure) {
+            return ExecOutput.newBuilder()
+                    .setRefused(String.valueOf(failure.getMessage()))
+                    .build();
+        }
+    }
+
+    private interface Change {
+        void run() throws RuntimeFailure, IOException, LinkBroken, InterruptedException;
+    }
+
+    /** Waits for an abandoned transfer of the volume to delete its staging directory. */
+    private void exclusively(String volume, Change change)
+            throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
+        synchronized (writing) {
+            long end = System.nanoTime() + CLEANUP_WAIT.toNanos();
+            while (!writing.add(volume)) {
+                long left = end - System.nanoTime();
+                if (left <= 0) {
+                    throw new IOException("an earlier operation on volume " + volume + " is still running; try again");
+                }
+                TimeUnit.NANOSECONDS.timedWait(writing, left);
+            }
+        }
+        try {
+            change.run();
+        } finally {
+            synchronized (writing) {
+                writing.remove(volume);
+                writing.notifyAll();
+            }
+        }
+    }
+}

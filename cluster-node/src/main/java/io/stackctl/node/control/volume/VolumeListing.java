@@ -1,0 +1,102 @@
+package io.stackctl.node.control.volume;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.LocalVolume;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.ListVolumesReply;
+import io.stackctl.wire.proto.ListedVolume;
+import io.stackctl.wire.proto.ListedVolumeCopy;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Combines the recorded locations with what the nodes report. */
+final class VolumeListing {
+    private VolumeListing() {}
+
+    /** {@code wanted}: empty for all volumes. */
+    static ListVolumesReply of(ClusterState state, VolumeNodes.Survey survey, List<String> wanted) {
+        var places = new TreeMap<String, SortedSet<NodeId>>();
+        state.volumes()
+                .values()
+                .forEach(volume ->
+                        places.put(volume.name(), new TreeSet<>(volume.copies().keySet())));
+        survey.volumes()
+                .forEach((node, found) -> found.keySet()
+                        .forEach(name -> places.computeIfAbsent(name, _ -> new TreeSet<>())
+                                .add(node)));
+        var users = VolumeUsers.of(state);
+        var reply = ListVolumesReply.newBuilder();
+        survey.failures().values().forEach(reply::addWarnings);
+        places.forEach((name, nodes) -> {
+            if (!nodes.isEmpty() && (wanted.isEmpty() || wanted.contains(name))) {
+                var copies = nodes.stream()
+                        .map(node -> copy(state, survey, name, node))
+                        .toList();
+                reply.addVolumes(ListedVolume.newBuilder()
+                        .setName(name)
+                        .setStack(stack(users, name, copies))
+                        .addAllServices(users.names(name))
+                        .addAllCopies(copies));
+            }
+        });
+        return reply.build();
+    }
+
+    private static ListedVolumeCopy copy(ClusterState state, VolumeNodes.Survey survey, String name, NodeId node) {
+        var found = Optional.ofNullable(survey.volumes().get(node));
+        var copy = ListedVolumeCopy.newBuilder()
+                .setNodeId(node.value())
+                .setHostname(VolumeReasons.name(state, node))
+                .setStatus(status(state.volumes().get(name).orElseGet(() -> LocalVolume.named(name)), node))
+                .setResponded(found.isPresent());
+        found.map(volumes -> volumes.get(name)).ifPresent(copy::setFound);
+        return copy.build();
+    }
+
+    private static String status(LocalVolume volume, NodeId node) {
+        var transfer = volume.transfer().filter(its -> its.involves(node));
+        if (transfer.isPresent()) {
+            return transfer.get().to().equals(node) ? "receiving" : "moving";
+        }
+        return switch (volume.copies().get(node)) {
+            case null -> "untracked";
+            case CURRENT -> "current";
+            case RETIRED -> "old";
+            case INCOMPLETE -> "incomplete";
+        };
+    }
+
+    /** The specs take precedence: a volume that a stack now declares as external still has its old label. */
+    private static String stack(VolumeUsers users, String name, List<ListedVolumeCopy> copies) {
+        Stream<Map<String, String>> labels = users.of(name).isEmpty()
+                ? copies.stream().map(copy -> Pairs.fromMessages(copy.getFound().getLabelsList()))
+                : mounts(users, name).map(MountSpec.Volume::labels);
+        return labels.map(each -> each.getOrDefault(Namespace.LABEL, ""))
+                .filter(stack -> !stack.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The mounts that refer to the volume, directly or through a template that starts like its name. */
+    static Stream<MountSpec.Volume> mounts(VolumeUsers users, String name) {
+        return users.of(name).stream()
+                .flatMap(user -> user.spec().container().mounts().stream())
+                .flatMap(mount -> mount instanceof MountSpec.Volume volume ? Stream.of(volume) : Stream.empty())
+                .filter(volume -> volume.onNodeDisk() && refersTo(volume.name().orElseThrow(), name));
+    }
+
+    private static boolean refersTo(String source, String name) {
+        int template = source.indexOf("{{");
+        return template < 0 ? source.equals(name) : name.startsWith(source.substring(0, template));
+    }
+}

@@ -1,0 +1,148 @@
+package io.stackctl.node.control.volume;
+
+import io.grpc.StatusException;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.session.AgentService;
+import io.stackctl.node.control.session.AgentSession;
+import io.stackctl.node.control.session.CommandBroker;
+import io.stackctl.volume.VolumeReasons;
+import io.stackctl.wire.proto.EngineVolumeMessage;
+import io.stackctl.wire.proto.ExecRequest;
+import io.stackctl.wire.proto.ExecStart;
+import io.stackctl.wire.proto.ManagerMessage;
+import io.stackctl.wire.proto.VolumeOrder;
+import io.stackctl.wire.proto.VolumeQuery;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Sends volume orders to the nodes. */
+final class VolumeNodes {
+    /** The log format of the first version whose agents know volume orders. */
+    private static final int FORMAT = 6;
+
+    private final Publisher publisher;
+    private final AgentService agents;
+    private final CommandBroker broker;
+    private final Semaphore queries = new Semaphore(VolumeLimits.QUERIES);
+
+    /** The volumes of the nodes that responded, and why the others did not. */
+    record Survey(Map<NodeId, SortedMap<String, EngineVolumeMessage>> volumes, Map<NodeId, String> failures) {}
+
+    VolumeNodes(Publisher publisher, AgentService agents, CommandBroker broker) {
+        this.publisher = publisher;
+        this.agents = agents;
+        this.broker = broker;
+    }
+
+    NodeCall open(NodeId node, VolumeOrder.Builder order, Guard guard) throws StatusException, InterruptedException {
+        var hostname = VolumeReasons.name(publisher.state(), node);
+        var session = session(node, hostname);
+        var id = UUID.randomUUID().toString();
+        // A stream does not notice a cut cable, but the session does.
+        Guard connected = () -> {
+            guard.check();
+            if (!agents.session(node).equals(Optional.of(session))) {
+                throw NodeCall.lost(hostname);
+            }
+        };
+        var call = new NodeCall(hostname, connected, () -> broker.forget(id));
+        broker.expect(id, node, call.relay());
+        var request = ExecRequest.newBuilder()
+                .setId(id)
+                .setStart(ExecStart.newBuilder().setVolume(order));
+        try {
+            if (!session.send(ManagerMessage.newBuilder().setCommand(request).build())) {
+                throw NodeCall.lost(hostname);
+            }
+            call.awaitNode();
+            return call;
+        } catch (StatusException | InterruptedException failure) {
+            call.close();
+            throw failure;
+        }
+    }
+
+    /** Waits for the node's session: a node that is up connects to a new leader within seconds. */
+    private AgentSession session(NodeId node, String hostname) throws StatusException, InterruptedException {
+        long end = System.nanoTime() + VolumeLimits.NODE_WAIT.toNanos();
+        var session = agents.session(node);
+        while (session.isEmpty() && isUp(node) && System.nanoTime() - end < 0) {
+            TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL.toNanos());
+            session = agents.session(node);
+        }
+        if (session.isEmpty()) {
+            throw Refusals.refused("node " + hostname
+                    + (publisher.state().nodes().contains(node) ? " is down" : " was removed from the cluster"));
+        }
+        if (session.get().formats() < FORMAT) {
+            throw Refusals.refused("the daemon on node " + hostname + " is too old for volume commands; upgrade it");
+        }
+        return session.get();
+    }
+
+    private boolean isUp(NodeId node) {
+        return publisher
+                .state()
+                .nodes()
+                .get(node)
+                .filter(known -> known.status().state() != Node.State.DOWN)
+                .isPresent();
+    }
+
+    /** The node's volumes by name. */
+    SortedMap<String, EngineVolumeMessage> list(NodeId node, VolumeQuery query, Guard guard)
+            throws StatusException, InterruptedException {
+        var found = new TreeMap<String, EngineVolumeMessage>();
+        try (var call = open(node, VolumeOrder.newBuilder().setList(query), guard)) {
+            for (var output = call.receive(); output.isPresent(); output = call.receive()) {
+                found.put(output.get().getVolume().getName(), output.get().getVolume());
+                if (found.size() > VolumeLimits.VOLUMES_PER_NODE) {
+                    throw Refusals.refused("node " + VolumeReasons.name(publisher.state(), node) + " has more than "
+                            + VolumeLimits.VOLUMES_PER_NODE + " named volumes");
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Queries all nodes. */
+    Survey survey(VolumeQuery query) {
+        var survey = new Survey(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
+        long end = System.nanoTime() + VolumeLimits.LISTING.toNanos();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            publisher.state().nodes().keys().forEach(node -> threads.execute(() -> query(node, query, end, survey)));
+        }
+        return survey;
+    }
+
+    private void query(NodeId node, VolumeQuery query, long end, Survey survey) {
+        var late = "node " + VolumeReasons.name(publisher.state(), node) + " did not respond in time";
+        try {
+            if (!queries.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                throw Refusals.refused(late);
+            }
+            try {
+                survey.volumes().put(node, list(node, query, () -> {
+                    if (System.nanoTime() - end > 0) {
+                        throw Refusals.refused(late);
+                    }
+                }));
+            } finally {
+                queries.release();
+            }
+        } catch (StatusException failure) {
+            survey.failures().put(node, String.valueOf(failure.getStatus().getDescription()));
+        } catch (InterruptedException _) {
+            survey.failures().put(node, late);
+        }
+    }
+}

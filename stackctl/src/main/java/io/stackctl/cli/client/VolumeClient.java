@@ -1,0 +1,233 @@
+package io.stackctl.cli.client;
+
+import io.grpc.Channel;
+import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
+import io.stackctl.cli.client.ClusterException.Reason;
+import io.stackctl.wire.ArchiveChecksum;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.EngineVolumeMessage;
+import io.stackctl.wire.proto.ExportVolumeRequest;
+import io.stackctl.wire.proto.ImportVolumePart;
+import io.stackctl.wire.proto.ImportVolumeStart;
+import io.stackctl.wire.proto.ListVolumesRequest;
+import io.stackctl.wire.proto.ListedVolume;
+import io.stackctl.wire.proto.MoveVolumeRequest;
+import io.stackctl.wire.proto.VolumeCopyRequest;
+import io.stackctl.wire.proto.VolumeProgress;
+import io.stackctl.wire.proto.VolumesGrpc;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The named volumes of all nodes. Where a node is optional, an empty string selects the volume's only node. */
+public final class VolumeClient {
+    /** Deleting a large volume takes minutes. */
+    private static final Duration REMOVAL = Duration.ofMinutes(11);
+
+    private final Channel channel;
+
+    /** {@code warnings}: one for each node that did not report its volumes. */
+    public record Listed(List<VolumeState> volumes, List<String> warnings) {}
+
+    /** Receives the progress of a transfer. */
+    public interface Progress {
+        void step(String text);
+
+        void warning(String text);
+
+        /** {@code expected} is an estimate, and 0 if unknown. */
+        void copied(long bytes, long expected);
+
+        /** The location has been switched. */
+        void committed(String text);
+    }
+
+    /** Options that an import and a move share. */
+    public record Writing(boolean replace, boolean detach) {}
+
+    VolumeClient(Channel channel) {
+        this.channel = channel;
+    }
+
+    private VolumesGrpc.VolumesBlockingStub within(Duration limit) {
+        return VolumesGrpc.newBlockingStub(channel).withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** An empty {@code names} lists all volumes. */
+    public Listed list(List<String> names, boolean sizes) throws ClusterException, InterruptedException {
+        var request = ListVolumesRequest.newBuilder()
+                .addAllNames(names)
+                .setSizes(sizes)
+                .build();
+        var reply = Calls.retried(() -> within(Limits.CALL).listVolumes(request));
+        return new Listed(
+                reply.getVolumesList().stream().map(VolumeClient::read).toList(), reply.getWarningsList());
+    }
+
+    private static VolumeState read(ListedVolume volume) {
+        return new VolumeState(
+                volume.getName(),
+                volume.getStack(),
+                volume.getServicesList(),
+                volume.getCopiesList().stream()
+                        .map(copy -> new VolumeState.Copy(
+                                copy.getNodeId(),
+                                copy.getHostname(),
+                                copy.getStatus(),
+                                copy.getResponded(),
+                                copy.hasFound() ? Optional.of(read(copy.getFound())) : Optional.empty()))
+                        .toList());
+    }
+
+    private static VolumeState.Details read(EngineVolumeMessage found) {
+        return new VolumeState.Details(
+                found.getDriver(),
+                found.getMountpoint(),
+                found.getCreatedAt(),
+                Pairs.fromMessages(found.getLabelsList()),
+                Pairs.fromMessages(found.getOptionsList()),
+                found.hasSize() ? Optional.of(found.getSize()) : Optional.empty());
+    }
+
+    public void remove(String name, String nodeId) throws ClusterException, InterruptedException {
+        var request = copy(name, nodeId);
+        var _ = Calls.retried(() -> within(REMOVAL).removeVolume(request));
+    }
+
+    public void forget(String name, String nodeId) throws ClusterException, InterruptedException {
+        var request = copy(name, nodeId);
+        var _ = Calls.retried(() -> within(Limits.CALL).forgetVolume(request));
+    }
+
+    private static VolumeCopyRequest copy(String name, String nodeId) {
+        return VolumeCopyRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setName(name)
+                .setNodeId(nodeId)
+                .build();
+    }
+
+    /** Writes a tar archive of the volume, which is complete and verified when this method returns. */
+    public void export(String name, String node, boolean live, OutputStream archive, Progress progress)
+            throws ClusterException, IOException, InterruptedException {
+        var call = VolumesGrpc.newBlockingV2Stub(channel)
+                .exportVolume(ExportVolumeRequest.newBuilder()
+                        .setName(name)
+                        .setNode(node)
+                        .setLive(live)
+                        .build());
+        try {
+            var checksum = new ArchiveChecksum();
+            long expected = 0;
+            var part = call.read();
+            for (; part != null && !part.hasDigest(); part = call.read()) {
+                expected = part.hasExpected() ? part.getExpected() : expected;
+                archive.write(checksum.add(part.getData()));
+                progress.copied(checksum.bytes(), expected);
+            }
+            if (part == null || !part.getDigest().equals(checksum.digest(""))) {
+                throw new ClusterException(Reason.OTHER, "the archive was damaged in transit; export the volume again");
+            }
+        } catch (StatusException failure) {
+            throw Calls.of(failure);
+        } finally {
+            call.cancel("the export has ended", null);
+        }
+    }
+
+    /** Replaces the volume's data with the contents of a tar archive. */
+    public void importArchive(String name, String node, Writing options, InputStream archive, Progress progress)
+            throws ClusterException, IOException, InterruptedException {
+        var call = VolumesGrpc.newBlockingV2Stub(channel).importVolume();
+        var start = ImportVolumeStart.newBuilder()
+                .setName(name)
+                .setNode(node)
+                .setReplace(options.replace())
+                .setDetach(options.detach());
+        var unreadable = new CompletableFuture<IOException>();
+        // On its own thread, so that a refusal is seen while the input blocks.
+        Thread.ofPlatform().daemon().name("volume-upload").start(() -> {
+            try {
+                upload(call, ImportVolumePart.newBuilder().setStart(start).build(), archive);
+            } catch (IOException failure) {
+                unreadable.complete(failure);
+                call.cancel("cannot read the archive", null);
+            } catch (StatusException | InterruptedException | IllegalStateException _) {
+                // The call has ended, and the reading thread reports why.
+            }
+        });
+        try {
+            follow(call, progress);
+        } catch (ClusterException failure) {
+            if (unreadable.isDone()) {
+                throw unreadable.join();
+            }
+            throw failure;
+        }
+    }
+
+    private static void upload(
+            BlockingClientCall<ImportVolumePart, ?> call, ImportVolumePart start, InputStream archive)
+            throws IOException, StatusException, InterruptedException {
+        var checksum = new ArchiveChecksum();
+        var buffer = new byte[ArchiveChecksum.PART_BYTES];
+        var part = start;
+        while (call.write(part) && !part.hasDigest()) {
+            int length = archive.readNBytes(buffer, 0, buffer.length);
+            part = length == 0
+                    ? ImportVolumePart.newBuilder()
+                            .setDigest(checksum.digest(""))
+                            .build()
+                    : ImportVolumePart.newBuilder()
+                            .setData(checksum.add(buffer, length))
+                            .build();
+        }
+    }
+
+    /** {@code useExisting} switches to the copy that the target already has. */
+    public void move(String name, String from, String to, boolean useExisting, Writing options, Progress progress)
+            throws ClusterException, InterruptedException {
+        follow(
+                VolumesGrpc.newBlockingV2Stub(channel)
+                        .moveVolume(MoveVolumeRequest.newBuilder()
+                                .setName(name)
+                                .setFrom(from)
+                                .setTo(to)
+                                .setUseExisting(useExisting)
+                                .setReplace(options.replace())
+                                .setDetach(options.detach())
+                                .build()),
+                progress);
+    }
+
+    private static void follow(BlockingClientCall<?, VolumeProgress> call, Progress progress)
+            throws ClusterException, InterruptedException {
+        try {
+            for (var message = call.read(); message != null; message = call.read()) {
+                switch (message.getKindCase()) {
+                    case STEP -> progress.step(message.getStep());
+                    case WARNING -> progress.warning(message.getWarning());
+                    case COPIED ->
+                        progress.copied(
+                                message.getCopied().getBytes(),
+                                message.getCopied().getExpected());
+                    case COMMITTED -> progress.committed(message.getCommitted());
+                    case KIND_NOT_SET -> {
+                        // Sent by a newer manager.
+                    }
+                }
+            }
+        } catch (StatusException failure) {
+            throw Calls.of(failure);
+        } finally {
+            call.cancel("the transfer has ended", null);
+        }
+    }
+}

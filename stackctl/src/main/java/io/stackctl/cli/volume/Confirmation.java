@@ -1,0 +1,36 @@
+package io.stackctl.cli.volume;
+
+import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+
+/** Asks before data is deleted or given up. */
+final class Confirmation {
+    private static final int ANSWER_BYTES = 64;
+
+    private Confirmation() {}
+
+    /** Prints the text, reads a line from stdin, and fails unless that is yes. */
+    static void require(CommandContext context, String text) throws CommandException {
+        context.tell(text);
+        context.terminal().err().print("Are you sure you want to continue? [y/N] ");
+        context.terminal().flush();
+        var answer = new StringBuilder();
+        try {
+            var in = context.terminal().in();
+            for (int next = in.read(); next >= 0 && next != '\n' && answer.length() < ANSWER_BYTES; next = in.read()) {
+                answer.append((char) next);
+            }
+        } catch (IOException _) {
+            answer.setLength(0);
+        }
+        if (!context.terminal().inIsTerminal()) {
+            context.tell("");
+        }
+        if (!List.of("y", "yes").contains(answer.toString().strip().toLowerCase(Locale.ROOT))) {
+            throw CommandException.error("not confirmed, so nothing was changed; use --yes to skip the question");
+        }
+    }
+}
