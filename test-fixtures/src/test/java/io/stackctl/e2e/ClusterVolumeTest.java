@@ -36,7 +36,6 @@ class ClusterVolumeTest {
                     exec su postgres -c 'exec postgres -h "*"'
                 stop_signal: SIGINT
                 x-drain: 0s
-                healthcheck: {test: [CMD, pg_isready, -h, 127.0.0.1], interval: 1s, retries: 120}
             """.formatted(IMAGE);
 
     private static final String ENVIRONMENT =
@@ -79,6 +78,7 @@ class ClusterVolumeTest {
     private static String stack(int release) {
         return "services:\n  db:\n" + SERVER + """
                     environment: {%s, RELEASE: "%d"}
+                    healthcheck: {test: [CMD, pg_isready, -h, 127.0.0.1], interval: 1s, retries: 120}
                     x-pre-deploy: [sh, -c, "[ $$RELEASE = 1 ] || [ -f $$PGDATA/PG_VERSION ]"]
                     volumes: [data:/var/lib/postgresql/data]
                     deploy:
@@ -192,6 +192,7 @@ class ClusterVolumeTest {
         var local = manager.write(
                 "local.yml", "services:\n  db:\n" + SERVER + """
                     environment: {%2$s}
+                    healthcheck: {interval: 1s}
                     deploy: {update_config: {monitor: 1s}}
                   web: {image: "%1$s", init: true, command: [sleep, "100000"], deploy: {update_config: {monitor: 1s}}}
                   dump: {image: "%1$s", environment: {%2$s}}
