@@ -12,6 +12,7 @@ import io.stackctl.node.member.Membership;
 import io.stackctl.node.member.NodeConfig;
 import io.stackctl.node.member.NodeIdentity;
 import io.stackctl.node.net.EventLoops;
+import io.stackctl.view.NetworkAssignment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,5 +105,16 @@ record ApiState(
                 .flatMap(Membership::manager)
                 .orElseThrow(DaemonRefusals::noMember)
                 .fresh();
+    }
+
+    @Override
+    public Optional<ClusterState> lastKnown(Duration wait) throws InterruptedException {
+        var manager = membership.get().flatMap(Membership::manager);
+        return manager.isEmpty() ? Optional.empty() : Optional.of(manager.get().lastKnown(wait));
+    }
+
+    @Override
+    public List<NetworkAssignment> assignedNetworks() {
+        return membership.get().map(Membership::assignedNetworks).orElse(List.of());
     }
 }

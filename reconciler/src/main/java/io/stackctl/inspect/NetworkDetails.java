@@ -1,10 +1,12 @@
 package io.stackctl.inspect;
 
 import io.stackctl.cluster.Network;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Vxlan;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Subnet;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Renders a network in Engine API format, as a top-level object or embedded in a task. */
@@ -14,14 +16,20 @@ public final class NetworkDetails {
     private NetworkDetails() {}
 
     public static Fields of(Network network) {
-        return inspected(network).alone();
+        return inspected(network, Optional.empty()).alone();
+    }
+
+    /** Shows the gateway that containers on the given node use, unless the network's spec sets one. */
+    public static Fields of(Network network, NodeId node) {
+        return inspected(network, Optional.ofNullable(network.gateways().get(node)))
+                .alone();
     }
 
     static Fields attached(Network network) {
-        return inspected(network).attached();
+        return inspected(network, Optional.empty()).attached();
     }
 
-    private static InspectedNetwork inspected(Network network) {
+    private static InspectedNetwork inspected(Network network, Optional<Ipv4Address> local) {
         var spec = network.spec();
         var options = new TreeMap<>(spec.driverOptions());
         network.vxlan().map(Vxlan::id).ifPresent(number -> options.putIfAbsent(NUMBERS, Integer.toString(number)));
@@ -35,27 +43,28 @@ public final class NetworkDetails {
                 spec.internal(),
                 spec.attachable(),
                 network.name().equals(NetworkSpec.INGRESS),
-                network.subnet().map(subnet -> addresses(subnet, spec)),
+                network.subnet().map(subnet -> addresses(subnet, spec, local)),
                 network.ipv6()
                         .flatMap(own -> network.subnet()
                                 .map(subnet -> new InspectedNetwork.Addresses(
                                         own.toString(),
                                         "",
-                                        own.beside(gateway(subnet, spec)).toString()))));
+                                        own.beside(gateway(subnet, spec, local)).toString()))));
     }
 
-    private static InspectedNetwork.Addresses addresses(Subnet subnet, NetworkSpec spec) {
+    private static InspectedNetwork.Addresses addresses(Subnet subnet, NetworkSpec spec, Optional<Ipv4Address> local) {
         var asked = spec.pools().stream().findFirst();
         return new InspectedNetwork.Addresses(
                 subnet.toString(),
                 asked.flatMap(NetworkSpec.Pool::range).map(Subnet::toString).orElse(""),
-                gateway(subnet, spec).toString());
+                gateway(subnet, spec, local).toString());
     }
 
-    private static Ipv4Address gateway(Subnet subnet, NetworkSpec spec) {
+    private static Ipv4Address gateway(Subnet subnet, NetworkSpec spec, Optional<Ipv4Address> local) {
         return spec.pools().stream()
                 .findFirst()
                 .flatMap(NetworkSpec.Pool::gateway)
+                .or(() -> local)
                 .orElseGet(subnet::first);
     }
 }

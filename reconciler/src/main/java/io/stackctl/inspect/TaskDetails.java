@@ -7,6 +7,7 @@ import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskAddress;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.Subnet;
 import io.stackctl.template.Value;
 import java.util.List;
 import java.util.Locale;
@@ -48,14 +49,16 @@ public final class TaskDetails {
 
     private static Fields attachment(TaskAddress given, KnownObjects known) {
         var network = known.network(given.network());
-        var prefix = network.flatMap(Network::subnet).map(subnet -> "/" + subnet.prefix());
+        // An ended task can outlive its network. Docker 29 clients reject the whole response if an address has no
+        // prefix.
+        int prefix = network.flatMap(Network::subnet).map(Subnet::prefix).orElse(Integer.SIZE);
         return new Fields()
                 .object(
                         "Network",
                         network.map(NetworkDetails::attached)
                                 .orElseGet(() ->
                                         new Fields().text("ID", given.network().value())))
-                .texts("Addresses", List.of(given.address() + prefix.orElse("")));
+                .texts("Addresses", List.of(given.address() + "/" + prefix));
     }
 
     private static Fields status(Task task) {

@@ -36,6 +36,7 @@ import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.AssignedFile.ContentKey;
+import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.TaskAssignment;
 import java.nio.file.Files;
@@ -254,6 +255,11 @@ public final class Worker implements AutoCloseable {
     /** Records that this state has been applied to the node's DNS and load balancing. */
     void served(NodePicture picture) {
         tools.traffic().follow(picture);
+    }
+
+    /** Returns the networks of the latest desired state. */
+    public List<NetworkAssignment> networks() {
+        return tools.networks().all();
     }
 
     /** Creates the missing networks of the latest desired state. */

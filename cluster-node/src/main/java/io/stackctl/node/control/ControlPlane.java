@@ -257,6 +257,14 @@ public final class ControlPlane implements AutoCloseable {
         return publisher.state();
     }
 
+    /** Returns the latest state, after waiting at most about {@code wait} for a quorum to confirm that it is current. */
+    public ClusterState lastKnown(Duration wait) throws InterruptedException {
+        if (wait.isPositive() && freshness.asksOthers()) {
+            var _ = freshness.await(wait);
+        }
+        return publisher.state();
+    }
+
     public boolean leading() {
         return loop.leading();
     }

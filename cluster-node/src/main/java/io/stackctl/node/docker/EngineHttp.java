@@ -10,7 +10,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -79,17 +81,17 @@ final class EngineHttp implements AutoCloseable {
 
     /** Returns the JSON response, or a missing node if it has no body. */
     JsonNode call(EngineCall call) throws RuntimeFailure {
-        return call.limit().isZero() ? answer(call) : inTime(call);
+        return call.limit().isZero() ? answer(call) : within(call.limit(), call.toString(), () -> answer(call));
     }
 
     /**
      * The engine's socket has no timeout, so the call runs on another thread that is abandoned if it takes too long.
      */
-    private JsonNode inTime(EngineCall call) throws RuntimeFailure {
-        var answer = new FutureTask<>(() -> answer(call));
+    <T> T within(Duration limit, String description, Callable<T> call) throws RuntimeFailure {
+        var answer = new FutureTask<>(call);
         var thread = Thread.ofVirtual().name("engine-call").start(answer);
         try {
-            return answer.get(call.limit().toMillis(), TimeUnit.MILLISECONDS);
+            return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failure) {
             if (failure.getCause() instanceof RuntimeFailure ofEngine) {
                 throw ofEngine;
@@ -100,8 +102,7 @@ final class EngineHttp implements AutoCloseable {
             forget();
             throw RuntimeFailure.unreachable(
                     address,
-                    new IOException(
-                            "no response to " + call + " within " + call.limit().toSeconds() + " s", late));
+                    new IOException("no response to " + description + " within " + limit.toSeconds() + " s", late));
         } catch (InterruptedException interrupted) {
             thread.interrupt();
             Thread.currentThread().interrupt();
@@ -120,7 +121,11 @@ final class EngineHttp implements AutoCloseable {
 
     /** Opens a streaming response, which the caller must close. Throws on an error status. */
     Response open(EngineCall call) throws RuntimeFailure {
-        var version = speak(call);
+        return open(call, speak(call));
+    }
+
+    /** Like {@link #open(EngineCall)}, with the API version that a client chose. */
+    Response open(EngineCall call, ApiVersion version) throws RuntimeFailure {
         var response = execute(request(call, call.target(version)));
         int status = response.getStatusCode();
         if (status < 400) {

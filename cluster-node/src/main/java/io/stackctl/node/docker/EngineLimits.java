@@ -30,6 +30,9 @@ public final class EngineLimits {
     /** The maximum number of bytes read from an error response. */
     public static final int ERROR_BYTES = 64 * 1024;
 
+    /** The maximum length of a response that is edited for a client, enough for about 4,000 containers. */
+    static final int EDITED_CHARS = 8 << 20;
+
     /** The read size for a command's output, in bytes. */
     static final int STREAM_BYTES = 32 << 10;
 

@@ -40,6 +40,7 @@ public final class EngineApi implements AutoCloseable {
             Path socket, EventLoops loops, String engine, ManagedChannel control, DaemonState daemon)
             throws IOException {
         var local = new LocalEngine(URI.create(engine));
+        Thread.ofVirtual().name("engine-version").start(local::rememberVersion);
         var endpoints = new SwarmEndpoints(
                 new ControlCluster(daemon, control),
                 new ControlChanges(control),

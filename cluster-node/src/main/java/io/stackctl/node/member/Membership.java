@@ -42,6 +42,7 @@ import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.node.tunnel.Tunnels;
 import io.stackctl.spec.Immutable;
+import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.NodePicture;
 import io.stackctl.wire.proto.DaemonStatusReply;
 import io.stackctl.wire.proto.InitClusterReply;
@@ -297,6 +298,11 @@ public final class Membership implements AutoCloseable {
     /** Whether the cluster is initialized. A manager without the first transaction was stopped during init. */
     public boolean founded() {
         return manager.map(role -> role.state().settings().id().isPresent()).orElse(true);
+    }
+
+    /** The networks in this node's desired state. */
+    public List<NetworkAssignment> assignedNetworks() {
+        return worker.networks();
     }
 
     public NodeIdentity identity() {

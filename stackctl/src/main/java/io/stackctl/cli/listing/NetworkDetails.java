@@ -5,6 +5,7 @@ import io.stackctl.cli.client.NetworkState.Endpoint;
 import io.stackctl.cli.client.NetworkState.Member;
 import io.stackctl.cli.client.NetworkState.Place;
 import io.stackctl.inspect.Fields;
+import io.stackctl.inspect.NetworkMembers;
 import io.stackctl.template.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,9 +72,7 @@ public final class NetworkDetails {
     }
 
     private Value.Struct peer(Place node) {
-        return new Fields()
-                .put("Name", Value.of(node.hostname()))
-                .put("IP", Value.of(host(node.address())))
+        return NetworkMembers.peer(node.hostname(), host(node.address()))
                 .put("Gateway", Value.of(node.gateway()))
                 .value();
     }
@@ -90,34 +89,19 @@ public final class NetworkDetails {
         for (var service : network.services()) {
             services.put(
                     service.name(),
-                    new Fields()
-                            .put("VIP", Value.of(service.address()))
-                            .put("Ports", Value.of(List.of()))
-                            .put("LocalLBIndex", Value.of(0))
-                            .put(
-                                    "Tasks",
-                                    items(service.tasks().stream()
-                                            .map(this::task)
-                                            .toList()))
-                            .value());
+                    NetworkMembers.service(
+                            service.address(),
+                            service.tasks().stream().map(this::task).toList()));
         }
         return new Value.Dictionary(services);
     }
 
-    private Value.Struct task(Endpoint task) {
-        return new Fields()
-                .put("Name", Value.of(task.name()))
-                .put("EndpointID", Value.of(task.id()))
-                .put("EndpointIP", Value.of(task.address()))
-                .object(
-                        "Info",
-                        new Fields()
-                                .put(
-                                        "Host IP",
-                                        Value.of(node(task)
-                                                .map(node -> host(node.address()))
-                                                .orElse(""))))
-                .value();
+    private Value task(Endpoint task) {
+        return NetworkMembers.task(
+                task.name(),
+                task.id(),
+                task.address(),
+                node(task).map(node -> host(node.address())).orElse(""));
     }
 
     private Optional<Place> node(Endpoint task) {

@@ -40,6 +40,11 @@ public final class Networks {
         return wanted.equals(networks);
     }
 
+    /** Returns the networks in the desired node state. */
+    public List<NetworkAssignment> all() {
+        return List.copyOf(wanted.values());
+    }
+
     /** Returns the network, if it is in the desired node state. */
     Optional<NetworkAssignment> find(NetworkId id) {
         return Optional.ofNullable(wanted.get(id));

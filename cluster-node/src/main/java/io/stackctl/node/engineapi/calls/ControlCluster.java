@@ -8,9 +8,11 @@ import io.stackctl.node.engineapi.swarm.ApiException;
 import io.stackctl.node.engineapi.swarm.Cluster;
 import io.stackctl.node.engineapi.swarm.LocalNode;
 import io.stackctl.node.engineapi.swarm.Managers;
+import io.stackctl.view.NetworkAssignment;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.ListNodesRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -80,5 +82,15 @@ public final class ControlCluster implements Cluster {
         } catch (StatusRuntimeException refused) {
             throw Refusals.of(refused);
         }
+    }
+
+    @Override
+    public Optional<ClusterState> lastKnown(Duration wait) throws InterruptedException {
+        return daemon.lastKnown(wait);
+    }
+
+    @Override
+    public List<NetworkAssignment> assignedNetworks() {
+        return daemon.assignedNetworks();
     }
 }

@@ -4,7 +4,9 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.engineapi.swarm.LocalNode;
+import io.stackctl.view.NetworkAssignment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The daemon's own view of its node and the cluster. */
@@ -23,4 +25,10 @@ public interface DaemonState {
      * Waits for a revision after {@code seen} or for the timeout. Returns empty if this node is no longer a manager.
      */
     Optional<ClusterState> after(Revision seen, Duration limit) throws InterruptedException;
+
+    /** Like {@link #fresh}, but falls back to the last known state after {@code wait}. Empty unless this is a manager. */
+    Optional<ClusterState> lastKnown(Duration wait) throws InterruptedException;
+
+    /** Returns the networks in this node's desired state. */
+    List<NetworkAssignment> assignedNetworks();
 }

@@ -12,9 +12,13 @@ public sealed interface ApiResponse {
     /** A response that is streamed while {@code source} runs and the client is connected. */
     record Flow(int status, Map<String, String> headers, Source source) implements ApiResponse {}
 
-    /** Proxies the request to the engine, either unchanged or with this replacement body. */
-    record OfEngine(Optional<String> body) implements ApiResponse {
+    /** Proxies the request to the engine. Its body and its target (path and query) are replaced if present. */
+    record OfEngine(Optional<String> body, Optional<String> target) implements ApiResponse {
         public static final OfEngine AS_IT_IS = new OfEngine(Optional.empty());
+
+        public OfEngine(Optional<String> body) {
+            this(body, Optional.empty());
+        }
     }
 
     /** Produces a streamed body. Its thread is interrupted when the client disconnects. */

@@ -76,8 +76,8 @@ final class LocalExchange implements Exchange {
             switch (endpoint.answer(whole)) {
                 case ApiResponse.Whole done -> write(done);
                 case ApiResponse.Flow flow -> write(flow);
-                case ApiResponse.OfEngine(var other) ->
-                    client.channel().eventLoop().execute(() -> pass(other));
+                case ApiResponse.OfEngine(var other, var target) ->
+                    client.channel().eventLoop().execute(() -> pass(other, target));
             }
         } catch (InterruptedException | IOException gone) {
             var _ = client.channel().close();
@@ -87,7 +87,8 @@ final class LocalExchange implements Exchange {
         }
     }
 
-    private void pass(Optional<String> other) {
+    private void pass(Optional<String> other, Optional<String> target) {
+        target.ifPresent(request::setUri);
         var text = other.map(given -> given.getBytes(StandardCharsets.UTF_8)).orElseGet(body::toByteArray);
         if (other.isPresent()) {
             request.headers()

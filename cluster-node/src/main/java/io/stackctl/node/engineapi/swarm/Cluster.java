@@ -1,7 +1,9 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.view.NetworkAssignment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The API's view of the daemon. A call that this node cannot serve fails with Docker's message. */
@@ -18,4 +20,14 @@ public interface Cluster {
     Optional<ClusterState> after(ClusterState seen, Duration limit) throws InterruptedException;
 
     Managers managers() throws ApiException, InterruptedException;
+
+    /**
+     * Returns this manager's state even without quorum, in which case it may be outdated. Returns empty on other nodes.
+     *
+     * @param wait how long to wait for a quorum to confirm the state; zero for not at all
+     */
+    Optional<ClusterState> lastKnown(Duration wait) throws InterruptedException;
+
+    /** Returns the networks that should exist on this node, as last received from a manager. */
+    List<NetworkAssignment> assignedNetworks();
 }

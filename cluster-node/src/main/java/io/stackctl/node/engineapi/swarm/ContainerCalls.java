@@ -1,68 +1,176 @@
 package io.stackctl.node.engineapi.swarm;
 
-import io.stackctl.node.docker.LocalEngine;
+import io.stackctl.cluster.Network;
+import io.stackctl.node.docker.BackingNetwork;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Handles the creation of standalone containers. The engine's embedded DNS resolver only knows other standalone
- * containers. It forwards other queries from the host's network namespace, which hides the querying container, unless
- * the container has its own DNS server. Containers on a cluster network are therefore given the node's DNS server.
+ * Attaches standalone containers to cluster networks, which the engine knows by other IDs and names.
+ *
+ * <p>The engine's embedded DNS resolver only knows other standalone containers. It forwards other queries from the
+ * host's network namespace, which hides the querying container, unless the container has its own DNS server. New
+ * containers on a cluster network are therefore given the node's DNS server.
  */
 final class ContainerCalls implements SwarmEndpoints.Group {
-    private final LocalEngine engine;
+    private static final String MODE = "NetworkMode";
 
-    ContainerCalls(LocalEngine engine) {
-        this.engine = engine;
+    private final NetworkResolver networks;
+
+    ContainerCalls(NetworkResolver networks) {
+        this.networks = networks;
     }
 
     @Override
     public Optional<Call> find(String method, List<String> path) {
-        return method.equals("POST") && path.equals(List.of("containers", "create"))
-                ? Optional.of(this::create)
+        if (!method.equals("POST")) {
+            return Optional.empty();
+        }
+        if (path.equals(List.of("containers", "create"))) {
+            return Optional.of(this::create);
+        }
+        return path.size() == 3
+                        && path.getFirst().equals("networks")
+                        && List.of("connect", "disconnect").contains(path.getLast())
+                ? Optional.of(this::connect)
                 : Optional.empty();
     }
 
-    /** Invalid requests are forwarded unchanged, because the engine reports their errors best. */
-    private ApiResponse create(ApiRequest request) {
+    /** Returns empty for an invalid body. Such a request is forwarded, because the engine reports its errors best. */
+    private static Optional<JsonNode> body(ApiRequest request) {
         try {
-            var container = Bodies.read(request);
-            if (container.path("HostConfig") instanceof ObjectNode host
-                    && host.path("Dns").isEmpty()) {
-                for (var network : networks(container)) {
-                    var resolver = engine.resolver(network);
-                    if (resolver.isPresent()) {
-                        host.putArray("Dns").add(resolver.get());
-                        return new ApiResponse.OfEngine(Optional.of(container.toString()));
-                    }
-                }
-            }
-            return ApiResponse.OfEngine.AS_IT_IS;
-        } catch (ApiException | RuntimeFailure unclear) {
-            return ApiResponse.OfEngine.AS_IT_IS;
+            return Optional.of(Bodies.read(request));
+        } catch (ApiException invalid) {
+            return Optional.empty();
         }
     }
 
+    private ApiResponse create(ApiRequest request) throws ApiException, InterruptedException {
+        if (!(body(request).orElse(null) instanceof ObjectNode container)) {
+            return ApiResponse.OfEngine.AS_IT_IS;
+        }
+        var backings = new TreeMap<String, BackingNetwork>();
+        for (var reference : references(container)) {
+            attachable(reference).ifPresent(backing -> backings.put(reference, backing));
+        }
+        if (backings.isEmpty()) {
+            return ApiResponse.OfEngine.AS_IT_IS;
+        }
+        backings.forEach((reference, backing) -> translate(container, reference, backing));
+        if (container.path("HostConfig") instanceof ObjectNode host
+                && host.path("Dns").isEmpty()) {
+            backings.values().stream()
+                    .flatMap(backing -> backing.gateway().stream())
+                    .findFirst()
+                    .ifPresent(gateway -> host.putArray("Dns").add(gateway));
+        }
+        return new ApiResponse.OfEngine(Optional.of(container.toString()));
+    }
+
     /** Returns the container's networks, as the client named them. */
-    private static Iterable<String> networks(JsonNode container) {
-        var networks = new TreeSet<String>();
-        container
-                .path("NetworkingConfig")
-                .path("EndpointsConfig")
-                .propertyNames()
-                .forEach(networks::add);
-        networks.add(container.path("HostConfig").path("NetworkMode").asString(""));
+    private static Iterable<String> references(JsonNode container) {
+        var references = new TreeSet<>(
+                container.path("NetworkingConfig").path("EndpointsConfig").propertyNames());
+        references.add(container.path("HostConfig").path(MODE).asString(""));
         // Skip the engine's predefined networks and other containers' namespaces.
-        networks.removeIf(name -> name.isEmpty()
+        references.removeIf(name -> name.isEmpty()
                 || name.contains(":")
                 || List.of("default", "bridge", "host", "none").contains(name));
-        return networks;
+        return references;
+    }
+
+    private static void translate(JsonNode container, String reference, BackingNetwork backing) {
+        if (container.path("HostConfig") instanceof ObjectNode host
+                && host.path(MODE).asString("").equals(reference)) {
+            host.put(MODE, backing.engineName());
+        }
+        if (container.path("NetworkingConfig").path("EndpointsConfig") instanceof ObjectNode endpoints
+                && endpoints.has(reference)) {
+            var endpoint = endpoints.remove(reference);
+            forgetId(endpoint);
+            endpoints.set(backing.engineName(), endpoint);
+        }
+    }
+
+    /** Tools that recreate a container send back the ID that they inspected, and the engine prefers it to the name. */
+    private static void forgetId(JsonNode endpoint) {
+        if (endpoint instanceof ObjectNode settings) {
+            settings.remove("NetworkID");
+        }
+    }
+
+    private ApiResponse connect(ApiRequest request) throws ApiException, InterruptedException {
+        var path = request.path();
+        var reference = path.segments().get(1);
+        var action = path.segments().getLast();
+        var backing = action.equals("connect") ? attachable(reference) : existing(reference);
+        if (backing.isEmpty()) {
+            return ApiResponse.OfEngine.AS_IT_IS;
+        }
+        var body = body(request);
+        body.ifPresent(json -> forgetId(json.path("EndpointConfig")));
+        var target = path.version().map(version -> "/v" + version).orElse("") + "/networks/"
+                + backing.get().engineId() + "/" + action;
+        return new ApiResponse.OfEngine(body.map(JsonNode::toString), Optional.of(target));
+    }
+
+    /** As in Docker, a local network takes precedence over a cluster network with the same name. */
+    private Optional<Network> clusterNetwork(String reference) throws ApiException, InterruptedException {
+        var local = networks.inEngine(reference)
+                .filter(network -> BackingNetwork.of(network).isEmpty()
+                        && network.path("Name").asString("").equals(reference));
+        return local.isPresent() ? Optional.empty() : networks.find(reference).map(NetworkResolver.Found::network);
+    }
+
+    private Optional<BackingNetwork> existing(String reference) throws ApiException, InterruptedException {
+        var network = clusterNetwork(reference);
+        try {
+            return network.isEmpty()
+                    ? Optional.empty()
+                    : networks.backing(network.get().id());
+        } catch (RuntimeFailure down) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns empty if the engine should handle the reference. Waits for a network that was only just created. */
+    private Optional<BackingNetwork> attachable(String reference) throws ApiException, InterruptedException {
+        var network = clusterNetwork(reference);
+        if (network.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!network.get().spec().attachable()) {
+            throw new ApiException(
+                    403,
+                    "Could not attach to network " + reference + ": rpc error: code = PermissionDenied desc = network "
+                            + reference + " not manually attachable");
+        }
+        long end = System.nanoTime() + ApiLimits.NETWORK_WAIT.toNanos();
+        try {
+            while (true) {
+                var backing = networks.backing(network.get().id());
+                if (backing.isPresent()) {
+                    return backing;
+                }
+                if (System.nanoTime() - end >= 0) {
+                    throw new ApiException(
+                            503,
+                            "network " + network.get().name()
+                                    + " has not been created on this node; run 'stackctl doctor' to find out why");
+                }
+                TimeUnit.NANOSECONDS.sleep(ApiLimits.NETWORK_POLL.toNanos());
+            }
+        } catch (RuntimeFailure down) {
+            return Optional.empty();
+        }
     }
 }

@@ -17,6 +17,7 @@ import io.stackctl.template.Value;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -108,12 +109,19 @@ final class ContentReads {
 
     List<Fields> list(ApiPath path) throws ApiException {
         var filters = Filters.of(path, KEYS);
-        return newest().filter(content -> filters.any("id", content.id(), String::startsWith)
-                        && filters.any("name", content.name(), String::startsWith)
-                        && filters.any("names", content.name(), String::equals)
-                        && filters.labels(Filters.LABEL, content.labels()))
+        return newest().filter(
+                        content -> identifies(filters, content) && filters.labels(Filters.LABEL, content.labels()))
                 .map(ContentReads::of)
                 .toList();
+    }
+
+    /** Unlike with other objects, Docker needs only one of these keys to match, and ignores the case of names. */
+    private static boolean identifies(Filters filters, Content content) {
+        var name = content.name().toLowerCase(Locale.ROOT);
+        return !(filters.has("id") || filters.has("name") || filters.has("names"))
+                || filters.get("id").stream().anyMatch(content.id()::startsWith)
+                || filters.get("name").stream().anyMatch(prefix -> name.startsWith(prefix.toLowerCase(Locale.ROOT)))
+                || filters.get("names").stream().anyMatch(name::equalsIgnoreCase);
     }
 
     static Fields of(Content content) {

@@ -2,8 +2,6 @@ package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.docker.LocalEngine;
-import io.stackctl.node.docker.LocalEvents;
-import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
@@ -16,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Merges cluster events and this node's engine events into one stream. */
 final class EventCalls implements SwarmEndpoints.Group {
@@ -37,34 +34,46 @@ final class EventCalls implements SwarmEndpoints.Group {
     }
 
     private ApiResponse answer(ApiRequest request) throws ApiException, InterruptedException {
-        var node = cluster.self();
-        if (!node.manager() || node.state() != LocalNode.State.ACTIVE) {
+        if (cluster.self().state() != LocalNode.State.ACTIVE) {
             return ApiResponse.OfEngine.AS_IT_IS;
         }
         var path = request.path();
         var filters = Filters.any(path);
         var since = time(path, "since");
         var until = time(path, "until");
-        var begin = cluster.state();
+        if (since.isPresent() && until.isPresent() && since.get().isAfter(until.get())) {
+            throw ApiException.invalid(
+                    "`since` time (" + path.parameter("since").orElse("") + ") cannot be after `until` time ("
+                            + path.parameter("until").orElse("") + ")");
+        }
+        var feed = new EngineEventFeed(cluster, engine, filters, since.orElseGet(Instant::now), until);
+        // Without quorum, the stream starts from the last known state and continues once there is a leader.
+        var begin = cluster.lastKnown(ApiLimits.QUORUM_WAIT);
         return new ApiResponse.Flow(200, Bodies.TYPE, client -> {
             var shared = new SharedSink(client, new ReentrantLock());
-            var local = engineEvents(path);
-            var copying = Thread.ofVirtual().name("engine-events").start(() -> local.ifPresent(it -> copy(it, shared)));
-            try {
-                for (var event :
-                        since.map(from -> EventReads.since(begin, from)).orElse(List.of())) {
-                    if (until.isEmpty() || !event.at().isAfter(until.get())) {
-                        shared.write(event, filters);
+            var copying = Thread.ofVirtual().name("engine-events").start(() -> copy(feed, shared));
+            try (feed) {
+                if (begin.isPresent()) {
+                    replay(begin.get(), since, until, filters, shared);
+                    if (!follow(begin.get(), until, filters, shared)) {
+                        return;
                     }
                 }
-                follow(begin, until, filters, shared);
-                // The engine ends its stream by itself once the until time has passed.
                 copying.join();
             } finally {
-                local.ifPresent(LocalEvents::close);
                 copying.interrupt();
             }
         });
+    }
+
+    private static void replay(
+            ClusterState state, Optional<Instant> since, Optional<Instant> until, Filters filters, SharedSink client)
+            throws IOException, InterruptedException {
+        for (var event : since.map(from -> EventReads.since(state, from)).orElse(List.of())) {
+            if (until.isEmpty() || !event.at().isAfter(until.get())) {
+                client.write(event, filters);
+            }
+        }
     }
 
     private static Optional<Instant> time(ApiPath path, String name) throws ApiException {
@@ -72,17 +81,18 @@ final class EventCalls implements SwarmEndpoints.Group {
         return text.isEmpty() ? Optional.empty() : Optional.of(LogCalls.time(text));
     }
 
-    private void follow(ClusterState begin, Optional<Instant> until, Filters filters, SharedSink client)
+    /** Returns true once the {@code until} time has passed, and false if this node is no longer a manager. */
+    private boolean follow(ClusterState begin, Optional<Instant> until, Filters filters, SharedSink client)
             throws IOException, InterruptedException {
         var seen = begin;
         while (true) {
             var left = until.map(end -> Duration.between(Instant.now(), end)).orElse(WAIT);
-            if (left.isNegative() || left.isZero()) {
-                return;
+            if (!left.isPositive()) {
+                return true;
             }
             var next = cluster.after(seen, left.compareTo(WAIT) < 0 ? left : WAIT);
             if (next.isEmpty()) {
-                return;
+                return false;
             }
             for (var event : EventReads.between(seen, next.get())) {
                 client.write(event, filters);
@@ -91,54 +101,28 @@ final class EventCalls implements SwarmEndpoints.Group {
         }
     }
 
-    /** Returns empty while the engine is down. Cluster events are still available. */
-    private Optional<LocalEvents> engineEvents(ApiPath path) {
+    private static void copy(EngineEventFeed feed, SharedSink client) {
         try {
-            return Optional.of(engine.events(
-                    path.parameter("since").orElse(""),
-                    path.parameter("until").orElse(""),
-                    path.parameter("filters").orElse("")));
-        } catch (RuntimeFailure away) {
-            return Optional.empty();
-        }
-    }
-
-    private static void copy(LocalEvents events, SharedSink client) {
-        try {
-            for (var line = events.next(); line.isPresent(); line = events.next()) {
-                if (!isOfOtherSwarm(line.get())) {
-                    client.write(line.get() + "\n");
-                }
-            }
-        } catch (RuntimeFailure | IOException over) {
-            // The engine or the client has disconnected.
+            feed.copyTo(client::write);
+        } catch (IOException gone) {
+            // The client has disconnected.
         } catch (InterruptedException over) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** The engine may still be in its own Docker swarm while stacks are migrated from it. */
-    private static boolean isOfOtherSwarm(String event) {
-        return event.contains("\"swarm\"")
-                && JsonMapper.shared()
-                        .readTree(event)
-                        .path("scope")
-                        .asString("")
-                        .equals("swarm");
     }
 
     /** Lets two threads write to one client, one whole event at a time. */
     private record SharedSink(Sink client, ReentrantLock lock) {
         void write(SwarmEvent event, Filters filters) throws IOException, InterruptedException {
             if (event.fits(filters)) {
-                write(event.json());
+                write(event.json().getBytes(StandardCharsets.UTF_8));
             }
         }
 
-        void write(String line) throws IOException, InterruptedException {
+        void write(byte[] line) throws IOException, InterruptedException {
             lock.lockInterruptibly();
             try {
-                client.write(line.getBytes(StandardCharsets.UTF_8));
+                client.write(line);
             } finally {
                 lock.unlock();
             }

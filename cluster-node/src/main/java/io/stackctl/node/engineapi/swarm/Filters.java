@@ -3,11 +3,10 @@ package io.stackctl.node.engineapi.swarm;
 import io.stackctl.node.engineapi.http.ApiPath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
@@ -39,8 +38,17 @@ final class Filters {
                         read(text).properties().stream().map(Map.Entry::getKey).toList());
     }
 
-    SortedSet<String> keys() {
-        return new TreeSet<>(values.keySet());
+    /** Returns a copy with other values for one key. Without values, the key is removed. */
+    Filters with(String key, List<String> others) {
+        var changed = new TreeMap<>(values);
+        changed.put(key, others);
+        changed.values().removeIf(List::isEmpty);
+        return new Filters(changed);
+    }
+
+    /** Returns the filters as a query parameter for the engine. */
+    String json() {
+        return Bodies.JSON.writeValueAsString(values);
     }
 
     /**
@@ -82,10 +90,10 @@ final class Filters {
             given.forEach(value -> values.add(value.asString("")));
         } else if (given.isObject()) {
             given.properties().forEach(value -> values.add(value.getKey()));
-        } else {
+        } else if (!given.isNull()) {
             throw ApiException.invalid("invalid filter");
         }
-        return values;
+        return values.stream().distinct().toList();
     }
 
     List<String> get(String key) {
@@ -106,13 +114,51 @@ final class Filters {
         return any(key, wanted -> fits.test(own, wanted));
     }
 
-    /** Whether the labels match every {@code key} or {@code key=value} filter. */
+    /** Whether the key is absent or one of its values matches as a {@link FilterPattern}. */
+    boolean matches(String key, String own) throws ApiException {
+        for (var wanted : get(key)) {
+            if (new FilterPattern(wanted).matches(own)) {
+                return true;
+            }
+        }
+        return !has(key);
+    }
+
+    /**
+     * Returns the values of a filter on an enumeration, in lower case. Docker ignores case and empty values here.
+     *
+     * @param known the enumeration's constants, in lower case
+     */
+    List<String> constants(String key, List<String> known) throws ApiException {
+        var constants = new ArrayList<String>();
+        for (var wanted : get(key)) {
+            var constant = wanted.toLowerCase(Locale.ROOT);
+            if (known.contains(constant)) {
+                constants.add(constant);
+            } else if (!wanted.isEmpty()) {
+                throw new ApiException(500, "Invalid " + key + " filter: '" + wanted + "'");
+            }
+        }
+        return constants;
+    }
+
+    /** Whether the labels of a swarm object match every filter. {@code key} and {@code key=} both match any value. */
     boolean labels(String key, SortedMap<String, String> own) {
-        return get(key).stream().allMatch(wanted -> {
-            int equals = wanted.indexOf('=');
-            var name = equals < 0 ? wanted : wanted.substring(0, equals);
-            var value = own.get(name);
-            return value != null && (equals < 0 || value.equals(wanted.substring(equals + 1)));
-        });
+        return get(key).stream()
+                .map(wanted -> !wanted.isEmpty() && wanted.indexOf('=') == wanted.length() - 1
+                        ? wanted.substring(0, wanted.length() - 1)
+                        : wanted)
+                .allMatch(wanted -> hasLabel(own, wanted));
+    }
+
+    /** Like {@link #labels}, for networks and events, where {@code key=} matches only an empty value. */
+    boolean exactLabels(String key, SortedMap<String, String> own) {
+        return get(key).stream().allMatch(wanted -> hasLabel(own, wanted));
+    }
+
+    private static boolean hasLabel(SortedMap<String, String> own, String wanted) {
+        int equals = wanted.indexOf('=');
+        var value = own.get(equals < 0 ? wanted : wanted.substring(0, equals));
+        return value != null && (equals < 0 || value.equals(wanted.substring(equals + 1)));
     }
 }

@@ -1,10 +1,7 @@
 package io.stackctl.node.engineapi.swarm;
 
-import io.stackctl.cluster.ClusterState;
-import io.stackctl.cluster.Network;
-import io.stackctl.cluster.NetworkId;
 import io.stackctl.inspect.Fields;
-import io.stackctl.inspect.NetworkDetails;
+import io.stackctl.node.docker.BackingNetwork;
 import io.stackctl.node.docker.LocalEngine;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.engineapi.http.ApiPath;
@@ -17,9 +14,12 @@ import io.stackctl.template.Value;
 import io.stackctl.wire.engine.NetworkReader;
 import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Handles the network endpoints, combining the cluster's networks with the engine's. */
 final class NetworkCalls implements SwarmEndpoints.Group {
@@ -30,7 +30,10 @@ final class NetworkCalls implements SwarmEndpoints.Group {
 
     private final Changes changes;
 
-    NetworkCalls(Cluster cluster, Changes changes, LocalEngine engine) {
+    private final NetworkResolver networks;
+
+    NetworkCalls(Cluster cluster, Changes changes, LocalEngine engine, NetworkResolver networks) {
+        this.networks = networks;
         this.cluster = cluster;
         this.changes = changes;
         this.engine = engine;
@@ -49,48 +52,63 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         };
     }
 
-    private boolean managing() throws InterruptedException {
-        var node = cluster.self();
-        return node.manager() && node.state() == LocalNode.State.ACTIVE;
+    private boolean active() throws InterruptedException {
+        return cluster.self().state() == LocalNode.State.ACTIVE;
     }
 
-    /**
-     * The engine gets the filters first, because it supports more of them and reports invalid filters. During a
-     * migration, the engine's own swarm has networks with the same names, which do not belong to this cluster.
-     */
+    /** Either half of the list is still returned if the engine is down or the managers have no quorum. */
     private ApiResponse list(ApiPath path) throws ApiException, InterruptedException {
+        var filters = NetworkReads.filters(path);
+        boolean active = active();
         var all = new ArrayList<String>();
         try {
             for (var network : engine.networks(path.parameter("filters").orElse(""))) {
-                if (!managing() || !network.path("Scope").asString("").equals(SWARM)) {
+                if (active
+                        ? NetworkResolver.isLocal(network)
+                        : BackingNetwork.of(network).isEmpty()) {
                     all.add(network.toString());
                 }
             }
         } catch (RuntimeFailure refused) {
-            if (!refused.unreachable() || !managing()) {
+            if (!refused.unreachable() || !active) {
                 throw new ApiException(refused.unreachable() ? 503 : 400, refused.text());
             }
         }
-        if (managing()) {
-            new NetworkReads(cluster.state()).list(path).forEach(network -> all.add(Json.compact(network.value())));
-        }
+        NetworkReads.of(cluster, ApiLimits.QUORUM_WAIT)
+                .list(filters, NetworkReads.byUse(filters) ? networks.busy() : Set.of())
+                .forEach(network -> all.add(Json.compact(network.value())));
         return new ApiResponse.Whole(200, Bodies.TYPE, "[" + String.join(",", all) + "]\n");
     }
 
     private ApiResponse inspect(ApiRequest request) throws ApiException, InterruptedException {
         var name = request.path().segments().getLast();
         var scope = request.path().parameter("scope").orElse("");
-        if (!managing() || !(scope.isEmpty() || scope.equals(SWARM))) {
+        if (!active() || !(scope.isEmpty() || scope.equals(SWARM))) {
             return ApiResponse.OfEngine.AS_IT_IS;
         }
-        var network = new NetworkReads(cluster.state()).find(name);
-        if (network.isPresent()) {
-            return Bodies.of(NetworkDetails.of(network.get()));
+        var found = scope.isEmpty() ? networks.find(name) : networks.inCluster(name);
+        if (found.isPresent()) {
+            return inspect(found.get(), request.path().flag("verbose"));
         }
         if (scope.equals(SWARM)) {
             return predefined(name).map(Bodies::of).orElseThrow(() -> ApiException.notFound("network", name));
         }
         return ApiResponse.OfEngine.AS_IT_IS;
+    }
+
+    /** As in Docker, the containers are those of this node. */
+    private ApiResponse inspect(NetworkResolver.Found found, boolean verbose) {
+        var json = Bodies.JSON.readValue(
+                Json.compact(found.reads().inspect(found.network(), verbose).value()), ObjectNode.class);
+        try {
+            networks.backing(found.network().id())
+                    .flatMap(backing -> networks.inEngine(backing.engineId()))
+                    .flatMap(network -> network.optional("Containers"))
+                    .ifPresent(containers -> json.set("Containers", containers));
+        } catch (RuntimeFailure down) {
+            // The rest does not depend on the engine.
+        }
+        return new ApiResponse.Whole(200, Bodies.TYPE, json + "\n");
     }
 
     private ApiResponse create(ApiRequest request) throws ApiException, InterruptedException {
@@ -99,9 +117,10 @@ final class NetworkCalls implements SwarmEndpoints.Group {
             if (!body.text("Driver").equals("overlay") && !body.text("Scope").equals(SWARM)) {
                 return ApiResponse.OfEngine.AS_IT_IS;
             }
-            var state = cluster.state();
+            // Fails with Docker's message on a worker and without quorum.
+            var _ = cluster.state();
             if (body.flag("Ingress")) {
-                throw ingress(state);
+                throw ingress();
             }
             var id = changes.createNetwork(NetworkReader.read(body));
             return Bodies.of(
@@ -112,9 +131,9 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         }
     }
 
-    private static ApiException ingress(ClusterState state) throws ApiException {
-        return new NetworkReads(state)
-                .find(NetworkSpec.INGRESS)
+    private ApiException ingress() throws InterruptedException {
+        return NetworkReads.of(cluster, Duration.ZERO)
+                .exactly(NetworkSpec.INGRESS)
                 .map(network -> new ApiException(
                         409,
                         "rpc error: code = AlreadyExists desc = ingress network ("
@@ -124,21 +143,19 @@ final class NetworkCalls implements SwarmEndpoints.Group {
     }
 
     private ApiResponse remove(String nameOrId) throws ApiException, InterruptedException {
-        if (managing()
-                && cluster.state()
-                        .networks()
-                        .get(new NetworkId(nameOrId))
-                        .filter(Network::removing)
-                        .isPresent()) {
+        var found = networks.find(nameOrId);
+        if (found.isEmpty()) {
             // Clients remove a stack's services first, and its networks are removed with the last service.
-            return Bodies.nothing(204);
+            boolean removing = cluster.lastKnown(Duration.ZERO).stream()
+                    .flatMap(state -> state.networks().values())
+                    .anyMatch(network ->
+                            network.removing() && network.id().value().equals(nameOrId));
+            return removing ? Bodies.nothing(204) : ApiResponse.OfEngine.AS_IT_IS;
         }
-        var network = managing() ? new NetworkReads(cluster.state()).find(nameOrId) : Optional.<Network>empty();
-        if (network.isEmpty()) {
-            return ApiResponse.OfEngine.AS_IT_IS;
-        }
-        changes.removeNetwork(
-                network.get().id().value(), StackLabel.of(network.get().spec().labels()));
+        // Fails with Docker's message on a worker and without quorum.
+        var _ = cluster.state();
+        var network = found.get().network();
+        changes.removeNetwork(network.id().value(), StackLabel.of(network.spec().labels()));
         return Bodies.nothing(204);
     }
 

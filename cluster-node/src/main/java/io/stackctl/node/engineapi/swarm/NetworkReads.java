@@ -2,35 +2,94 @@ package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.inspect.Fields;
 import io.stackctl.inspect.NetworkDetails;
+import io.stackctl.inspect.NetworkMembers;
 import io.stackctl.node.engineapi.http.ApiPath;
+import io.stackctl.view.NetworkAssignment;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Lists and inspects the cluster's networks. */
+/** Lists and finds the cluster networks that this node knows: all of them on a manager, and its own on a worker. */
 final class NetworkReads {
-    /** The engine's filter keys. The engine has already rejected any others. */
-    private static final List<String> KEYS =
-            List.of("id", "name", "driver", "scope", Filters.LABEL, "type", "dangling");
+    private static final String DANGLING = "dangling";
+    private static final List<String> KEYS = List.of("id", "name", "driver", "scope", Filters.LABEL, "type", DANGLING);
 
-    private final ClusterState state;
+    private final NodeId self;
+    private final Optional<ClusterState> state;
+    private final List<Network> networks;
 
-    NetworkReads(ClusterState state) {
+    private NetworkReads(NodeId self, Optional<ClusterState> state, Stream<Network> networks) {
+        this.self = self;
         this.state = state;
+        this.networks = networks.filter(network -> !network.removing())
+                .sorted(Comparator.comparing(Network::name))
+                .toList();
     }
 
-    private Stream<Network> all() {
-        return state.networks().values().filter(network -> !network.removing());
+    /**
+     * Reads the networks. This works without quorum.
+     *
+     * @param wait how long a manager may wait for a quorum to confirm that its state is current
+     */
+    static NetworkReads of(Cluster cluster, Duration wait) throws InterruptedException {
+        var node = cluster.self();
+        var self = new NodeId(node.state() == LocalNode.State.ACTIVE ? node.id() : "none");
+        var state = cluster.lastKnown(wait);
+        return new NetworkReads(
+                self,
+                state,
+                state.map(known -> known.networks().values())
+                        .orElseGet(() -> cluster.assignedNetworks().stream().map(assigned -> network(assigned, self))));
+    }
+
+    /** Workers are not told when a network was created. */
+    private static Network network(NetworkAssignment assigned, NodeId self) {
+        return new Network(
+                assigned.id(),
+                Optional.empty(),
+                assigned.spec(),
+                Optional.of(assigned.subnet()),
+                new TreeMap<>(Map.of(self, assigned.gateway())),
+                Optional.empty(),
+                Instant.EPOCH,
+                false,
+                assigned.tunnel().map(tunnel -> tunnel.vxlan()),
+                new TreeMap<>(),
+                assigned.ipv6());
+    }
+
+    List<Network> all() {
+        return networks;
+    }
+
+    /** Finds a network by its name or its full ID. */
+    Optional<Network> exactly(String nameOrId) {
+        return networks.stream()
+                .filter(network ->
+                        network.name().equals(nameOrId) || network.id().value().equals(nameOrId))
+                .findFirst();
     }
 
     /** Returns empty if the cluster has no such network, in which case it may be one of the engine's. */
     Optional<Network> find(String nameOrId) throws ApiException {
         try {
             return Optional.of(ObjectResolver.one(
-                    "network", nameOrId, this::all, network -> network.id().value(), Network::name));
+                    "network",
+                    nameOrId,
+                    networks::stream,
+                    network -> network.id().value(),
+                    Network::name));
         } catch (ApiException none) {
             if (none.isNotFound()) {
                 return Optional.empty();
@@ -39,31 +98,73 @@ final class NetworkReads {
         }
     }
 
-    List<Fields> list(ApiPath path) throws ApiException {
+    /** Parses and validates the filters of a list request. */
+    static Filters filters(ApiPath path) throws ApiException {
         var filters = Filters.of(path, KEYS);
-        return all().filter(network -> fits(network, filters))
-                .sorted(Comparator.comparing(Network::name))
-                .map(NetworkDetails::of)
-                .toList();
+        if (filters.get(DANGLING).size() > 1) {
+            throw ApiException.invalid("got more than one value for filter key \"dangling\"");
+        }
+        if (!filters.any(DANGLING, List.of("true", "1", "false", "0")::contains)) {
+            throw ApiException.invalid(
+                    "invalid value for filter 'dangling', must be \"true\" (or \"1\"), or \"false\" (or \"0\")");
+        }
+        for (var type : filters.get("type")) {
+            if (!type.equals("builtin") && !type.equals("custom")) {
+                throw ApiException.invalid("invalid filter: 'type'='" + type + "'");
+            }
+        }
+        return filters;
     }
 
-    private boolean fits(Network network, Filters filters) {
-        return filters.any("id", network.id().value(), String::contains)
-                && filters.any("name", network.name(), String::contains)
-                && filters.any("driver", network.spec().driver(), String::equals)
-                && filters.any("scope", "swarm", String::equals)
-                && filters.any("type", "custom", String::equals)
-                && filters.labels(Filters.LABEL, network.spec().labels())
-                && filters.any("dangling", wanted -> isTrue(wanted) != isUsed(network));
+    /** Whether the filters select by use, which {@link #list} needs the engine's help with. */
+    static boolean byUse(Filters filters) {
+        return filters.has(DANGLING);
     }
 
-    private static boolean isTrue(String text) {
-        return text.equals("true") || text.equals("1");
+    /** {@code busy} holds the networks that containers on this node are attached to. */
+    List<Fields> list(Filters filters, Set<NetworkId> busy) throws ApiException {
+        var found = new ArrayList<Fields>();
+        for (var network : networks) {
+            if (filters.matches("id", network.id().value())
+                    && filters.matches("name", network.name())
+                    && filters.any("driver", network.spec().driver(), String::equals)
+                    && filters.any("scope", "swarm", String::equals)
+                    && filters.any("type", "custom", String::equals)
+                    && filters.exactLabels(Filters.LABEL, network.spec().labels())
+                    && filters.any(
+                            DANGLING,
+                            wanted -> (wanted.equals("true") || wanted.equals("1")) != isUsed(network, busy))) {
+                found.add(NetworkDetails.of(network, self));
+            }
+        }
+        return found;
     }
 
-    private boolean isUsed(Network network) {
-        return ServiceReads.all(state)
-                .anyMatch(service -> state.spec(service).networks().stream()
-                        .anyMatch(attached -> attached.network().equals(network.name())));
+    /** Whether a service uses the network, or a container on any node. */
+    boolean isUsed(Network network, Set<NetworkId> busy) {
+        return busy.contains(network.id())
+                || state.filter(known -> isUsed(network, known)).isPresent();
+    }
+
+    private static boolean isUsed(Network network, ClusterState state) {
+        return state.services().values().anyMatch(service -> NetworkMembers.attached(state, service, network))
+                || state.nodes()
+                        .values()
+                        .flatMap(node -> node.description().attached().stream())
+                        .anyMatch(container -> container.network().equals(network.id()));
+    }
+
+    /** Renders a network without its containers. Only managers know its peers and services. */
+    Fields inspect(Network network, boolean verbose) {
+        var fields = NetworkDetails.of(network, self);
+        state.ifPresent(known -> {
+            if (!network.gateways().isEmpty()) {
+                fields.put("Peers", NetworkMembers.peers(known, network, verbose));
+            }
+            if (verbose) {
+                fields.put("Services", NetworkMembers.services(known, network));
+            }
+        });
+        return fields;
     }
 }

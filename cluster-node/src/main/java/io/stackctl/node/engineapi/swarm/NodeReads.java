@@ -36,17 +36,9 @@ final class NodeReads {
     }
 
     List<Fields> list(ApiPath path) throws ApiException {
-        var filters = Filters.of(path, KEYS);
-        for (var role : filters.get("role")) {
-            if (!role.equals("manager") && !role.equals("worker")) {
-                throw new ApiException(500, "Invalid role filter: '" + role + "'");
-            }
-        }
-        for (var membership : filters.get("membership")) {
-            if (!membership.equals("accepted") && !membership.equals("pending")) {
-                throw new ApiException(500, "Invalid membership filter: '" + membership + "'");
-            }
-        }
+        var given = Filters.of(path, KEYS);
+        var filters = given.with("role", given.constants("role", List.of("manager", "worker")))
+                .with("membership", given.constants("membership", List.of("accepted", "pending")));
         return state.nodes()
                 .values()
                 .filter(node -> fits(node, filters))

@@ -32,11 +32,14 @@ public final class SwarmEndpoints implements Endpoints {
 
     public SwarmEndpoints(Cluster cluster, Changes changes, SwarmChanges swarm, Logs logs, LocalEngine engine) {
         this.engine = engine;
+        var networks = new NetworkResolver(cluster, engine);
         this.groups = List.of(
                 new ObjectCalls(cluster),
                 new SystemCalls(cluster, engine),
-                new NetworkCalls(cluster, changes, engine),
-                new ContainerCalls(engine),
+                new NetworkCalls(cluster, changes, engine, networks),
+                new NetworkPrune(cluster, changes, engine, networks),
+                new ContainerCalls(networks),
+                new ContainerReads(cluster, engine),
                 new ServiceWrites(cluster, changes),
                 new ContentWrites(cluster, changes),
                 new NodeWrites(cluster, changes),

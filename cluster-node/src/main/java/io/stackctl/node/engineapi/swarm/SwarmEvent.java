@@ -5,6 +5,7 @@ import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import io.stackctl.wire.Nanos;
 import java.time.Instant;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -15,6 +16,10 @@ import java.util.SortedMap;
  * @param attributes the object's name, and each change as {@code x.old} and {@code x.new}
  */
 record SwarmEvent(String type, String action, String id, SortedMap<String, String> attributes, Instant at) {
+    /** The filter keys that select events by their object. */
+    private static final List<String> OBJECTS =
+            List.of("service", "node", "secret", "config", "network", "container", "volume", "plugin", "daemon");
+
     /** Returns the event as one line of the stream. */
     String json() {
         return Json.compact(new Fields()
@@ -28,22 +33,18 @@ record SwarmEvent(String type, String action, String id, SortedMap<String, Strin
                 + "\n";
     }
 
-    /** Whether the event matches. A filter on an engine-only key excludes all cluster events. */
+    /** Whether the event matches. Docker ignores unknown filter keys here. */
     boolean fits(Filters filters) {
-        for (var key : filters.keys()) {
-            boolean fits = switch (key) {
-                case "type" -> filters.any(key, type, String::equals);
-                case "scope" -> filters.any(key, "swarm", String::equals);
-                case "event" -> filters.any(key, action, String::equals);
-                case "service", "node", "secret", "config", "network" ->
-                    type.equals(key)
-                            && filters.any(key, wanted -> wanted.equals(id) || wanted.equals(attributes.get("name")));
-                default -> false;
-            };
-            if (!fits) {
-                return false;
-            }
-        }
-        return true;
+        return filters.any("type", type, String::equals)
+                && filters.any("scope", "swarm", String::equals)
+                && filters.any("event", action, String::equals)
+                && filters.any("image", id, String::equals)
+                && filters.exactLabels(Filters.LABEL, attributes)
+                && OBJECTS.stream().allMatch(key -> concerns(filters, key, id, attributes.getOrDefault("name", "")));
+    }
+
+    /** Docker matches an object filter against a prefix of the ID or the name, whatever the event's type. */
+    static boolean concerns(Filters filters, String key, String id, String name) {
+        return filters.any(key, wanted -> id.startsWith(wanted) || name.startsWith(wanted));
     }
 }

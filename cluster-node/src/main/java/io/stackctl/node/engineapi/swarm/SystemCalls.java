@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Handles ping and info. Returns the engine's response, with this cluster in place of the engine's own swarm. */
+/** Handles ping, version and info. Returns the engine's response, with this cluster in place of the engine's own swarm. */
 final class SystemCalls implements SwarmEndpoints.Group {
     private final Cluster cluster;
     private final LocalEngine engine;
@@ -27,6 +27,10 @@ final class SystemCalls implements SwarmEndpoints.Group {
     public Optional<Call> find(String method, List<String> path) {
         if (path.equals(List.of("_ping")) && (method.equals("GET") || method.equals("HEAD"))) {
             return Optional.of(this::ping);
+        }
+        if (path.equals(List.of("version")) && method.equals("GET")) {
+            // Traefik requests the version before each poll, so this must also work while the engine is down.
+            return Optional.of(_ -> new ApiResponse.Whole(200, Bodies.TYPE, engine.version() + "\n"));
         }
         return path.equals(List.of("info")) && method.equals("GET") ? Optional.of(_ -> info()) : Optional.empty();
     }

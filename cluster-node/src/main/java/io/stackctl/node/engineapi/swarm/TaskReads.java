@@ -25,11 +25,27 @@ final class TaskReads {
      */
     private static final String UP_TO_DATE = "_up-to-date";
 
-    private static final List<String> DESIRED =
-            List.of("ready", "accepted", "running", "complete", "shutdown", "remove");
+    private static final String DESIRED = "desired-state";
+
+    /** Docker accepts every task state as a desired state, although only a few occur. */
+    private static final List<String> STATES = List.of(
+            "new",
+            "pending",
+            "assigned",
+            "accepted",
+            "preparing",
+            "ready",
+            "starting",
+            "running",
+            "complete",
+            "shutdown",
+            "failed",
+            "rejected",
+            "remove",
+            "orphaned");
 
     private static final List<String> KEYS =
-            List.of("id", "name", "service", "node", "desired-state", Filters.LABEL, "runtime", UP_TO_DATE);
+            List.of("id", "name", "service", "node", DESIRED, Filters.LABEL, "runtime", UP_TO_DATE);
 
     private final ClusterState state;
     private final StateObjects known;
@@ -39,9 +55,18 @@ final class TaskReads {
         this.known = new StateObjects(state);
     }
 
+    /** Finds a task by ID or ID prefix, or by its name with or without the ID. */
     static Task find(ClusterState state, String id) throws ApiException {
         return ObjectResolver.one(
-                "task", id, () -> state.tasks().values(), task -> task.id().value(), task -> name(state, task));
+                "task",
+                id,
+                () -> state.tasks().values(),
+                task -> task.id().value(),
+                task -> id.endsWith("." + task.id().value()) ? fullName(state, task) : name(state, task));
+    }
+
+    private static String fullName(ClusterState state, Task task) {
+        return name(state, task) + "." + task.id().value();
     }
 
     /** Returns a name such as {@code web.1}. For a global service, the node ID replaces the slot number. */
@@ -54,12 +79,8 @@ final class TaskReads {
     }
 
     List<Fields> list(ApiPath path) throws ApiException {
-        var filters = Filters.of(path, KEYS);
-        for (var wanted : filters.get("desired-state")) {
-            if (!DESIRED.contains(wanted)) {
-                throw new ApiException(500, "Invalid desired-state filter: '" + wanted + "'");
-            }
-        }
+        var given = Filters.of(path, KEYS);
+        var filters = given.with(DESIRED, given.constants(DESIRED, STATES));
         var services = new ArrayList<String>();
         for (var named : filters.get("service")) {
             services.add(service(named));
@@ -107,14 +128,13 @@ final class TaskReads {
     private boolean fits(Task task, Filters filters) {
         var service = state.services().get(task.service());
         return filters.any("id", task.id().value(), String::startsWith)
-                && filters.any("name", wanted -> named(task, wanted))
-                && filters.any("desired-state", word(task), String::equals)
+                && filters.any("name", prefix -> fullName(state, task).startsWith(prefix))
+                && filters.any(DESIRED, word(task), String::equals)
                 && filters.labels(Filters.LABEL, state.spec(task.spec()).labels())
                 && filters.any("runtime", "container", String::equals)
                 && filters.any(
                         UP_TO_DATE,
-                        wanted -> wanted.equals("true")
-                                == service.filter(now -> isUpToDate(task, now)).isPresent());
+                        _ -> service.filter(now -> isUpToDate(task, now)).isPresent());
     }
 
     /** A change to the replica count alone does not replace tasks. Each spec version of a job is a new iteration. */
@@ -129,11 +149,6 @@ final class TaskReads {
                         .flatMap(state.nodes()::get)
                         .map(node -> Constraints.match(wanted.placement().constraints(), node))
                         .orElse(true);
-    }
-
-    private boolean named(Task task, String wanted) {
-        var name = name(state, task);
-        return name.equals(wanted) || name.startsWith(wanted + ".");
     }
 
     /**
@@ -159,6 +174,10 @@ final class TaskReads {
                 .put("Volumes", Value.nothing());
         if (spec.mode().job()) {
             fields.object("JobIteration", new Fields().number("Index", ServiceReads.iteration(task.version())));
+            if (task.slot() instanceof Slot.Replica(int number)) {
+                // Docker numbers a job's slots from 0, and its CLI waits until each of them is complete.
+                fields.without("Slot").number("Slot", number - 1L);
+            }
         }
         return fields;
     }

@@ -1,0 +1,29 @@
+package io.stackctl.node.engineapi.swarm;
+
+import java.time.Duration;
+
+/** Limits of the Docker API's handlers. */
+final class ApiLimits {
+    /** How long a request that also works without quorum waits for one, before it uses this manager's last state. */
+    static final Duration QUORUM_WAIT = Duration.ofSeconds(2);
+
+    /** How long a container waits for a new cluster network to be created on this node. */
+    static final Duration NETWORK_WAIT = Duration.ofSeconds(15);
+
+    /** The poll interval during {@link #NETWORK_WAIT}. */
+    static final Duration NETWORK_POLL = Duration.ofMillis(100);
+
+    /** The delay before an event stream reconnects to the engine. */
+    static final Duration RESUBSCRIBE = Duration.ofSeconds(1);
+
+    /** How many characters a filter's regular expression may read while it matches one name. */
+    static final int REGEX_STEPS = 100_000;
+
+    /** The most repetitions that a filter's regular expression may specify, nested counts multiplied, as in Go. */
+    static final int REGEX_REPEATS = 1_000;
+
+    /** How many removed networks an event stream remembers. */
+    static final int REMOVED_NETWORKS = 256;
+
+    private ApiLimits() {}
+}

@@ -1,0 +1,59 @@
+package io.stackctl.node.engineapi.swarm;
+
+import io.stackctl.node.docker.LocalEngine;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.engineapi.http.ApiPath;
+import io.stackctl.node.engineapi.http.ApiResponse;
+import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Lists and inspects the engine's containers, with the cluster's IDs and names for their networks. */
+final class ContainerReads implements SwarmEndpoints.Group {
+    private static final String NETWORK = "network";
+
+    private final Cluster cluster;
+    private final LocalEngine engine;
+
+    ContainerReads(Cluster cluster, LocalEngine engine) {
+        this.cluster = cluster;
+        this.engine = engine;
+    }
+
+    @Override
+    public Optional<Call> find(String method, List<String> path) {
+        return method.equals("GET")
+                        && (path.size() == 2 || path.size() == 3)
+                        && path.getFirst().equals("containers")
+                        && path.getLast().equals("json")
+                ? Optional.of(request -> read(request.path()))
+                : Optional.empty();
+    }
+
+    /** A request that fails is forwarded unchanged, so that the client gets the engine's own error. */
+    private ApiResponse read(ApiPath path) {
+        try {
+            var networks = NetworkTranslation.of(cluster, engine);
+            if (networks.pairs().isEmpty()) {
+                return ApiResponse.OfEngine.AS_IT_IS;
+            }
+            var query = new TreeMap<String, String>();
+            path.query()
+                    .keySet()
+                    .forEach(name -> query.put(name, path.parameter(name).orElse("")));
+            var filters = Filters.any(path);
+            if (filters.has(NETWORK)) {
+                query.put(
+                        "filters",
+                        filters.with(NETWORK, networks.filterValues(filters.get(NETWORK)))
+                                .json());
+            }
+            var containers = String.join(",", engine.edited(path.version(), path.segments(), query, networks::edit));
+            return new ApiResponse.Whole(
+                    200, Bodies.TYPE, path.segments().size() == 2 ? "[" + containers + "]\n" : containers + "\n");
+        } catch (RuntimeFailure | ApiException failed) {
+            return ApiResponse.OfEngine.AS_IT_IS;
+        }
+    }
+}

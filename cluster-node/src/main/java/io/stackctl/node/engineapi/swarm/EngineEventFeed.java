@@ -1,0 +1,119 @@
+package io.stackctl.node.engineapi.swarm;
+
+import io.stackctl.node.docker.LocalEngine;
+import io.stackctl.node.docker.LocalEvents;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.engineapi.http.ApiResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Copies the engine's events to one client. After an engine outage, it resumes behind the last event that it copied. */
+final class EngineEventFeed implements AutoCloseable {
+    /** This filter is applied here, because the engine knows cluster networks by other IDs and names. */
+    private static final String NETWORK = "network";
+
+    private final Cluster cluster;
+    private final LocalEngine engine;
+    private final Filters filters;
+    private final Optional<Instant> until;
+
+    /** Backing networks by engine ID. They are kept because a network no longer exists when its last event arrives. */
+    private final Map<String, NetworkTranslation.Pair> networks = new HashMap<>();
+
+    private Instant since;
+    private volatile Optional<LocalEvents> stream = Optional.empty();
+    private volatile boolean closed;
+
+    EngineEventFeed(Cluster cluster, LocalEngine engine, Filters filters, Instant since, Optional<Instant> until) {
+        this.cluster = cluster;
+        this.engine = engine;
+        this.filters = filters;
+        this.since = since;
+        this.until = until;
+    }
+
+    /** Returns once the {@code until} time has passed or the feed is closed. */
+    void copyTo(ApiResponse.Sink client) throws IOException, InterruptedException {
+        while (!closed) {
+            try (var events = engine.events(
+                    text(since),
+                    until.map(EngineEventFeed::text).orElse(""),
+                    filters.with(NETWORK, List.of()).json())) {
+                stream = Optional.of(events);
+                if (!closed) {
+                    learnNetworks();
+                    copy(events, client);
+                }
+            } catch (RuntimeFailure down) {
+                // Cluster events continue in the meantime.
+            }
+            if (until.filter(end -> !end.isAfter(Instant.now())).isPresent()) {
+                return;
+            }
+            TimeUnit.NANOSECONDS.sleep(ApiLimits.RESUBSCRIBE.toNanos());
+        }
+    }
+
+    private static String text(Instant time) {
+        return String.format(Locale.ROOT, "%d.%09d", time.getEpochSecond(), time.getNano());
+    }
+
+    private void copy(LocalEvents events, ApiResponse.Sink client)
+            throws RuntimeFailure, IOException, InterruptedException {
+        for (var line = events.next(); line.isPresent(); line = events.next()) {
+            var event = Bodies.JSON.readTree(line.get());
+            // The engine may still be in its own Docker swarm while stacks are migrated from it.
+            if (!event.path("scope").asString("").equals("swarm") && event.path("Actor") instanceof ObjectNode actor) {
+                if (event.path("Type").asString("").equals(NETWORK)) {
+                    translate(actor, event.path("Action").asString(""));
+                }
+                if (SwarmEvent.concerns(
+                        filters,
+                        NETWORK,
+                        actor.path("ID").asString(""),
+                        actor.path("Attributes").path("name").asString(""))) {
+                    client.write((event + "\n").getBytes(StandardCharsets.UTF_8));
+                }
+            }
+            var next = Instant.EPOCH.plusNanos(event.path("timeNano").asLong(0) + 1);
+            since = next.isAfter(since) ? next : since;
+        }
+    }
+
+    private void translate(ObjectNode actor, String action) throws RuntimeFailure {
+        var id = actor.path("ID").asString("");
+        if (!networks.containsKey(id)) {
+            learnNetworks();
+        }
+        var pair = action.equals("destroy") ? networks.remove(id) : networks.get(id);
+        if (pair != null) {
+            actor.put("ID", pair.id());
+            actor.withObjectProperty("Attributes")
+                    .put("name", pair.spec().name())
+                    .put("type", pair.spec().driver());
+        }
+    }
+
+    private void learnNetworks() throws RuntimeFailure {
+        var current = NetworkTranslation.of(cluster, engine).pairs();
+        // A filter may hide the destroy events that would otherwise remove the entries.
+        if (networks.size() > current.size() + ApiLimits.REMOVED_NETWORKS) {
+            networks.clear();
+        }
+        current.forEach(pair -> networks.put(pair.backing().engineId(), pair));
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        stream.ifPresent(LocalEvents::close);
+    }
+}
