@@ -7,7 +7,6 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.template.Value;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,15 +16,13 @@ import java.util.Optional;
 public final class NetworkMembers {
     private NetworkMembers() {}
 
-    /** The nodes that have a gateway on the network. {@code gateways} adds that address, which Docker does not have. */
-    public static Value peers(ClusterState state, Network network, boolean gateways) {
-        var peers = new ArrayList<Value>();
-        network.gateways()
-                .forEach((id, gateway) -> state.nodes().get(id).ifPresent(node -> {
-                    var peer = peer(node.description().hostname(), host(node));
-                    peers.add((gateways ? peer.text("Gateway", gateway.toString()) : peer).value());
-                }));
-        return new Value.Items(peers);
+    /** The nodes that have a gateway on the network. */
+    public static Value peers(ClusterState state, Network network) {
+        return new Value.Items(network.gateways().keySet().stream()
+                .flatMap(id -> state.nodes().get(id).stream())
+                .<Value>map(
+                        node -> peer(node.description().hostname(), host(node)).value())
+                .toList());
     }
 
     /** The attached services by name, each with its tasks that have not ended. */

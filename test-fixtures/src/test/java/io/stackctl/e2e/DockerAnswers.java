@@ -14,6 +14,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * The response shapes recorded from Docker Engine 28.5 in swarm mode: for each path, the fields, their types, and
  * whether they are always present. User-chosen keys appear as {@code *}.
+ *
+ * <p>No recording has a network's {@code Services}, so those fields follow the Engine API's definition.
  */
 final class DockerAnswers {
     private static final String TIME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z";

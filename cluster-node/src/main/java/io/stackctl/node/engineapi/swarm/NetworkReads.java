@@ -159,7 +159,7 @@ final class NetworkReads {
         var fields = NetworkDetails.of(network, self);
         state.ifPresent(known -> {
             if (!network.gateways().isEmpty()) {
-                fields.put("Peers", NetworkMembers.peers(known, network, verbose));
+                fields.put("Peers", NetworkMembers.peers(known, network));
             }
             if (verbose) {
                 fields.put("Services", NetworkMembers.services(known, network));
