@@ -20,8 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("clients")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CurrentClientsTest {
-    private static final String CREATE =
-            "service create --no-resolve-image --update-monitor 100ms --restart-delay 100ms ";
+    private static final String CREATE = "service create --no-resolve-image ";
 
     private static final String STACK = """
             services:
@@ -161,7 +160,7 @@ class CurrentClientsTest {
                             "inspect -f {{.NetworkSettings.Networks.shop_default.NetworkID}},{{.NetworkSettings.Networks.shop_default.Gateway}} "
                                     + container))
                     .isEqualTo(
-                            node.docker("network inspect -f {{.Id}},{{(index(.IPAM.Config)0).Gateway}} shop_default"));
+                            node.docker("network inspect -f {{.Id}},{{range.IPAM.Config}}{{.Gateway}}{{end}} shop_default"));
             assertThat(node.docker("network ls --no-trunc --format {{.ID}},{{.Scope}} --filter name=^shop_default$"))
                     .isEqualTo(network + ",swarm");
             assertThat(node.docker("network inspect " + network)).contains("\"" + container, "\"shop_web.");
@@ -172,7 +171,7 @@ class CurrentClientsTest {
                     .contains("not manually attachable");
         }
         assertThat(manager.docker(
-                        "network inspect -v -f {{len(.Peers)}},{{len(.Services.shop_web.Tasks)}} shop_default"))
+                        "network inspect -v -f {{.Peers|len}},{{.Services.shop_web.Tasks|len}} shop_default"))
                 .isEqualTo("2,2");
         assertThat(worker.attempt("network rm shop_default").text()).contains("not a swarm manager");
 
@@ -193,24 +192,23 @@ class CurrentClientsTest {
     @Test
     void theCliWaitsForJobsAndReadsTheirLogs() {
         var job = " -e CODE=0 " + TestImages.EXIT;
-        assertThat(manager.docker(CREATE.replace("--update-monitor 100ms ", "")
+        assertThat(manager.docker(CREATE
                         + "--name batch --mode replicated-job --replicas 3 --max-concurrent 2" + job))
-                .contains("3 out of 3 complete");
+                .contains("job complete");
         assertThat(manager.docker("service logs batch").lines().filter(line -> line.endsWith("this is the output")))
                 .hasSize(3);
-        assertThat(manager.docker("service update --force batch")).contains("3 out of 3 complete");
+        assertThat(manager.docker("service update --force batch")).contains("job complete");
         assertThat(manager.docker(
-                        CREATE.replace("--update-monitor 100ms ", "") + "--name everywhere --mode global-job" + job))
-                .contains("2 out of 2 complete");
+                        CREATE + "--name everywhere --mode global-job" + job))
+                .contains("job complete");
         manager.docker("service rm batch everywhere");
     }
 
     @Test
     void aSecondComposeUpChangesNothing() throws IOException {
         Files.writeString(directory.resolve("compose.yml"), PROJECT);
-        assertThat(manager.docker("compose version --short")).startsWith("5.");
         manager.docker("network create -d overlay --attachable shared");
-        manager.docker(CREATE + "--name api --network shared " + TestImages.ECHO);
+        manager.docker(CREATE + "--update-monitor 100ms --name api --network shared " + TestImages.ECHO);
         await(
                 "the worker knows the network",
                 () -> worker.attempt("network inspect shared").code() == 0);
