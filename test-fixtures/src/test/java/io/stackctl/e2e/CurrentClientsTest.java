@@ -159,8 +159,8 @@ class CurrentClientsTest {
             assertThat(node.docker(
                             "inspect -f {{.NetworkSettings.Networks.shop_default.NetworkID}},{{.NetworkSettings.Networks.shop_default.Gateway}} "
                                     + container))
-                    .isEqualTo(
-                            node.docker("network inspect -f {{.Id}},{{range.IPAM.Config}}{{.Gateway}}{{end}} shop_default"));
+                    .isEqualTo(node.docker(
+                            "network inspect -f {{.Id}},{{range.IPAM.Config}}{{.Gateway}}{{end}} shop_default"));
             assertThat(node.docker("network ls --no-trunc --format {{.ID}},{{.Scope}} --filter name=^shop_default$"))
                     .isEqualTo(network + ",swarm");
             assertThat(node.docker("network inspect " + network)).contains("\"" + container, "\"shop_web.");
@@ -170,8 +170,7 @@ class CurrentClientsTest {
                             .text())
                     .contains("not manually attachable");
         }
-        assertThat(manager.docker(
-                        "network inspect -v -f {{.Peers|len}},{{.Services.shop_web.Tasks|len}} shop_default"))
+        assertThat(manager.docker("network inspect -v -f {{.Peers|len}},{{.Services.shop_web.Tasks|len}} shop_default"))
                 .isEqualTo("2,2");
         assertThat(worker.attempt("network rm shop_default").text()).contains("not a swarm manager");
 
@@ -192,14 +191,12 @@ class CurrentClientsTest {
     @Test
     void theCliWaitsForJobsAndReadsTheirLogs() {
         var job = " -e CODE=0 " + TestImages.EXIT;
-        assertThat(manager.docker(CREATE
-                        + "--name batch --mode replicated-job --replicas 3 --max-concurrent 2" + job))
+        assertThat(manager.docker(CREATE + "--name batch --mode replicated-job --replicas 3 --max-concurrent 2" + job))
                 .contains("job complete");
         assertThat(manager.docker("service logs batch").lines().filter(line -> line.endsWith("this is the output")))
                 .hasSize(3);
         assertThat(manager.docker("service update --force batch")).contains("job complete");
-        assertThat(manager.docker(
-                        CREATE + "--name everywhere --mode global-job" + job))
+        assertThat(manager.docker(CREATE + "--name everywhere --mode global-job" + job))
                 .contains("job complete");
         manager.docker("service rm batch everywhere");
     }
