@@ -15,7 +15,7 @@ import java.util.Map;
  */
 final class VolumeMeasurements {
     private static final int MEGABYTES = 2048;
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 2;
 
     private final LabCluster cluster;
     private final Figures figures = new Figures();
