@@ -107,8 +107,8 @@ class DockerClientsTest {
     }
 
     @Test
-void ansibleReportsNoChangeForASpecThatIsNotNormalized() throws Exception {
-var service = """
+    void ansibleReportsNoChangeForASpecThatIsNotNormalized() throws Exception {
+        var service = """
         {"docker_host": "unix://SOCKET", "api_version": "1.41", "name": "web", "image": "shop/web:1",
          "resolve_image": false, "replicas": 0, "env": ["B=1", "A=2"], "cap_add": ["sys_time", "NET_ADMIN"],
          "placement": {"constraints": ["node.role == manager"]},
@@ -116,19 +116,19 @@ var service = """
          "restart_config": {"condition": "any", "delay": "5s"}, "stop_grace_period": "10s",
          "update_config": {"parallelism": 1, "order": "stop-first"}}
         """.replace("SOCKET", socket.toString());
-Files.writeString(folder.resolve("play.yml"), """
+        Files.writeString(folder.resolve("play.yml"), """
         - hosts: localhost
           gather_facts: false
           tasks:
             - community.docker.docker_swarm_service: SERVICE
             - community.docker.docker_swarm_service: SERVICE
         """.replace("SERVICE", service.replace('\n', ' ')));
-var playbook = Commands.path("ansible-playbook", "ansible");
-assertThat(run(List.of(playbook, "-e", "ansible_python_interpreter=/usr/bin/python3", "play.yml")))
-.containsPattern("ok=2 +changed=1 ");
-}
+        var playbook = Commands.path("ansible-playbook", "ansible");
+        assertThat(run(List.of(playbook, "-e", "ansible_python_interpreter=/usr/bin/python3", "play.yml")))
+                .containsPattern("ok=2 +changed=1 ");
+    }
 
-private String ansible(String module, String arguments) throws Exception {
+    private String ansible(String module, String arguments) throws Exception {
         return run(List.of(
                 Commands.path("ansible", "ansible"),
                 "localhost",

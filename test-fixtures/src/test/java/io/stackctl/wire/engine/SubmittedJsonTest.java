@@ -23,7 +23,7 @@ class SubmittedJsonTest {
              'TaskTemplate':{'ForceUpdate':0,'Runtime':'container',
               'ContainerSpec':{'Image':'app:1','Isolation':'default','StopGracePeriod':10000000000,
                'Env':['PASSWORD=example','A=1'],'CapabilityAdd':['sys_time','NET_ADMIN'],'Hosts':['10.0.0.1 db database'],
-               'Privileges':{'NoNewPrivileges':false},
+               'Privileges':{'CredentialSpec':null,'SELinuxContext':null,'NoNewPrivileges':false},
                'Ulimits':[{'Name':'nproc','Soft':0,'Hard':0},{'Name':'core','Soft':1,'Hard':1}],
                'Mounts':[{'Type':'volume','Source':'data','Target':'/data'},
                          {'Type':'bind','Source':'/a','Target':'/a','BindOptions':{}},{'Type':'tmpfs','Target':'/t'}]},

@@ -112,7 +112,11 @@ public final class SubmittedJson {
                 fields.putIfAbsent("GID", Value.of(Defaults.FILE_OWNER));
                 fields.putIfAbsent("Mode", Value.of(Defaults.FILE_MODE));
             }
-            case "Mounts" -> fields.putIfAbsent("Type", Value.of("volume"));
+            case "Privileges" -> {
+fields.putIfAbsent("CredentialSpec", Value.nothing());
+fields.putIfAbsent("SELinuxContext", Value.nothing());
+}
+case "Mounts" -> fields.putIfAbsent("Type", Value.of("volume"));
             case "Networks" ->
                 fields.computeIfPresent(
                         "Target",
@@ -214,7 +218,10 @@ public final class SubmittedJson {
             json.forEachEntry((field, value) -> fields.put(field, value(field, value, List.of())));
             return DICTIONARIES.contains(name) ? new Value.Dictionary(fields) : new Value.Struct(fields);
         }
-        if (json.isNumber()) {
+        if (json.isNull()) {
+return Value.nothing();
+}
+if (json.isNumber()) {
             return json.isIntegralNumber() ? Value.of(json.longValue()) : new Value.Decimal(json.doubleValue());
         }
         return json.isBoolean() ? Value.of(json.booleanValue()) : Value.of(json.asString(""));
