@@ -26,4 +26,14 @@ class RequestObjectTest {
         assertThat(part.text("Name")).isEqualTo("web");
         assertThat(part.pairs("Labels")).containsExactly(Map.entry("traefik.enable", "true"));
     }
+
+    @Test
+    void networkFieldsWithoutEffectAreReported() throws Exception {
+        var request = new RequestObject("Network", Submission.json("""
+                {'name':'front','DRIVER':'overlay','Scope':'swarm','CheckDuplicate':true,'EnableIPv4':true,
+                 'IPAM':{'Options':{},'Config':[{'Subnet':'10.70.0.0/24','AuxiliaryAddresses':{'a':'10.70.0.9'}}]}}"""));
+        assertThat(NetworkReader.read(request).name()).isEqualTo("front");
+        assertThat(request.warnings())
+                .containsExactly("Network.IPAM.Config.AuxiliaryAddresses is not supported and was ignored");
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads JSON request bodies and builds JSON responses. */
 final class Bodies {
@@ -52,6 +53,24 @@ final class Bodies {
         } catch (JacksonException malformed) {
             // The full message quotes the input, which may contain secrets.
             throw ApiException.invalid("invalid JSON: " + malformed.getOriginalMessage());
+        }
+    }
+
+    /**
+     * Renames an object's fields that differ from the given names only in letter case, for bodies that are edited and
+     * forwarded to the engine. As in Docker, the last duplicate wins.
+     */
+    static void normalizeNames(JsonNode json, String... names) {
+        if (json instanceof ObjectNode object) {
+            for (var name : names) {
+                var spellings = object.propertyNames().stream()
+                        .filter(name::equalsIgnoreCase)
+                        .toList();
+                if (!spellings.isEmpty()) {
+                    var value = object.path(spellings.getLast());
+                    object.remove(spellings).set(name, value);
+                }
+            }
         }
     }
 }

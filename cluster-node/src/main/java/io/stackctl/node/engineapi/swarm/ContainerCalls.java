@@ -48,7 +48,11 @@ final class ContainerCalls implements SwarmEndpoints.Group {
     /** Returns empty for an invalid body. Such a request is forwarded, because the engine reports its errors best. */
     private static Optional<JsonNode> body(ApiRequest request) {
         try {
-            return Optional.of(Bodies.read(request));
+            var body = Bodies.read(request);
+            Bodies.normalizeNames(body, "HostConfig", "NetworkingConfig", "EndpointConfig");
+            Bodies.normalizeNames(body.path("HostConfig"), MODE, "Dns");
+            Bodies.normalizeNames(body.path("NetworkingConfig"), "EndpointsConfig");
+            return Optional.of(body);
         } catch (ApiException invalid) {
             return Optional.empty();
         }
@@ -104,6 +108,7 @@ final class ContainerCalls implements SwarmEndpoints.Group {
     /** Tools that recreate a container send back the ID that they inspected, and the engine prefers it to the name. */
     private static void forgetId(JsonNode endpoint) {
         if (endpoint instanceof ObjectNode settings) {
+            Bodies.normalizeNames(settings, "NetworkID");
             settings.remove("NetworkID");
         }
     }

@@ -125,7 +125,10 @@ final class NetworkCalls implements SwarmEndpoints.Group {
             var id = changes.createNetwork(NetworkReader.read(body));
             return Bodies.of(
                     201,
-                    new Fields().text("Id", id).put("Warning", Value.of("")).value());
+                    new Fields()
+                            .text("Id", id)
+                            .put("Warning", Value.of(String.join("; ", body.warnings())))
+                            .value());
         } catch (SpecException wrong) {
             throw ApiException.of(wrong);
         }

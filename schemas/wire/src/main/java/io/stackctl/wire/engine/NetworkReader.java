@@ -16,6 +16,15 @@ public final class NetworkReader {
         if (body.flag("ConfigOnly") || !body.part("ConfigFrom").text("Network").isEmpty()) {
             throw new SpecException("ConfigOnly and ConfigFrom are not supported for cluster networks");
         }
+        // Names are always checked for duplicates, and every cluster network has swarm scope and IPv4.
+        var _ = body.flag("CheckDuplicate");
+        var _ = body.text("Scope");
+        if (body.has("EnableIPv4") && !body.flag("EnableIPv4")) {
+            body.warn("EnableIPv4", "was ignored: cluster networks always have IPv4");
+        }
+        if (!List.of("", "overlay").contains(body.text("Driver"))) {
+            body.warn("Driver", "was ignored: cluster networks use the overlay driver");
+        }
         var options = body.pairs("Options");
         // The cluster assigns VXLAN IDs, but clients send back the options that they read.
         options.remove("com.docker.network.driver.overlay.vxlanid_list");

@@ -113,10 +113,10 @@ public final class SubmittedJson {
                 fields.putIfAbsent("Mode", Value.of(Defaults.FILE_MODE));
             }
             case "Privileges" -> {
-fields.putIfAbsent("CredentialSpec", Value.nothing());
-fields.putIfAbsent("SELinuxContext", Value.nothing());
-}
-case "Mounts" -> fields.putIfAbsent("Type", Value.of("volume"));
+                fields.putIfAbsent("CredentialSpec", Value.nothing());
+                fields.putIfAbsent("SELinuxContext", Value.nothing());
+            }
+            case "Mounts" -> fields.putIfAbsent("Type", Value.of("volume"));
             case "Networks" ->
                 fields.computeIfPresent(
                         "Target",
@@ -219,9 +219,9 @@ case "Mounts" -> fields.putIfAbsent("Type", Value.of("volume"));
             return DICTIONARIES.contains(name) ? new Value.Dictionary(fields) : new Value.Struct(fields);
         }
         if (json.isNull()) {
-return Value.nothing();
-}
-if (json.isNumber()) {
+            return Value.nothing();
+        }
+        if (json.isNumber()) {
             return json.isIntegralNumber() ? Value.of(json.longValue()) : new Value.Decimal(json.doubleValue());
         }
         return json.isBoolean() ? Value.of(json.booleanValue()) : Value.of(json.asString(""));
