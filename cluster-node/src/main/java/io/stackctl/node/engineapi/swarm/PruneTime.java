@@ -25,7 +25,9 @@ final class PruneTime {
             .optionalEnd()
             .optionalEnd()
             .optionalEnd()
-            .appendPattern("[XXX]")
+            .optionalStart()
+            .appendOffsetId()
+            .optionalEnd()
             .parseDefaulting(ChronoField.HOUR_OF_DAY, 0)
             .toFormatter(Locale.ROOT);
 
