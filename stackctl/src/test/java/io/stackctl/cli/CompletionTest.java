@@ -96,7 +96,7 @@ class CompletionTest {
     void everyCommandIsProposedByItsFirstNameAndWithItsMeaning() {
         var run = CommandRun.of(cluster, asked("node "));
         assertThat(run.out())
-                .startsWith("demote\tChange the role ")
+                .startsWith("demote\tDemote one or more managers ")
                 .contains("\nls\tList nodes in the swarm\n")
                 .doesNotContain("list\t");
     }
