@@ -20,7 +20,7 @@ final class ClientPrograms {
         return directory().resolve("bin/docker-compose");
     }
 
-    /** Traefik 3, statically linked. */
+    /** Traefik 3. */
     static Path traefik() {
         return directory().resolve("bin/traefik");
     }
