@@ -66,7 +66,7 @@ public record ClusterSettings(
 
     private static final int TASK_NAMES_FORMAT = 6;
 
-    private static final int VOLUME_FORMAT = 6;
+    private static final int VOLUME_FORMAT = 7;
 
     /** The maximum number of removed nodes to remember. Bounded because every change rewrites the settings in full. */
     static final int REMOVED_MOST = 500;

@@ -263,7 +263,7 @@ class VolumePlacementTest {
         assertThat(steps.world.state.volumes().isEmpty()).isTrue();
 
         steps.world.leader.request(
-                new Change.PutSettings(steps.world.state.settings().withFormat(6)));
+                new Change.PutSettings(steps.world.state.settings().withFormat(7)));
         steps.scenario.comesToRest();
         assertThat(volume("a_data").nodes()).containsExactly(new NodeId("n2"));
         steps.deploy("db good:3 replicas=1 volume=data");

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 /** Sends volume orders to the nodes. */
 final class VolumeNodes {
     /** The log format of the first version whose agents know volume orders. */
-    private static final int FORMAT = 6;
+    private static final int FORMAT = 7;
 
     private final Publisher publisher;
     private final AgentService agents;

@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class SubmittedJson {
     /** The Raft log format that stores a {@link SubmittedForm}. */
-    public static final int FORMAT = 6;
+    public static final int FORMAT = 7;
 
     private static final int DIGEST_LENGTH = 16;
     private static final String PRIVILEGES = "/TaskTemplate/ContainerSpec/Privileges";
