@@ -40,7 +40,7 @@ class CurrentClientsTest {
             services:
               app:
                 image: %s
-                networks: [default, shared]
+                networks: [shared]
             networks:
               shared: {external: true}
             """.formatted(TestImages.IDLE);
