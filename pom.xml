@@ -10,6 +10,7 @@
 
   <modules>
     <module>reconciler</module>
+    <module>test-fixtures/support</module>
     <module>schemas/wire</module>
     <module>compose-model</module>
     <module>cluster-node/jraft-parent</module>
@@ -51,6 +52,8 @@
 
     <!-- Skips the tests of every module except test-fixtures. ./verify sets it for steps that run only tagged tests. -->
     <modules.test.skip>${maven.test.skip}</modules.test.skip>
+    <!-- Skips the tests of cluster-node. ./verify clears it for the store step, whose tests are there. -->
+    <node.test.skip>${modules.test.skip}</node.test.skip>
     <!-- Skips test compilation. ./verify sets it, because concurrent steps share the test classes. -->
     <tests.compile.skip>${maven.test.skip}</tests.compile.skip>
     <maven.test.skip>false</maven.test.skip>
@@ -72,6 +75,8 @@
       <dependency><groupId>io.stackctl</groupId><artifactId>compose-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.stackctl</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.stackctl</groupId><artifactId>stackctl</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.stackctl</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.stackctl</groupId><artifactId>cluster-node</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -33,6 +33,8 @@
     <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.stackctl</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -62,7 +64,22 @@
               </archive>
             </configuration>
           </execution>
+          <execution>
+            <!-- Shares fakes with test-fixtures. In a directory of its own, because bin/stackd ignores a cache that is older than a jar in target. -->
+            <id>test-jar</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/test-jar</outputDirectory>
+              <!-- Also with maven.test.skip, because test-fixtures still resolves the jar. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><skip>${node.test.skip}</skip></configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

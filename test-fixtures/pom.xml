@@ -9,13 +9,15 @@
   </parent>
   <artifactId>test-fixtures</artifactId>
   <name>stackctl test-fixtures</name>
-  <description>State builders, simulator world, fake runtime, engine harness; every test that needs them</description>
+  <description>The simulator, real test engines, and the tests that need an engine or several modules</description>
 
   <dependencies>
     <dependency><groupId>io.stackctl</groupId><artifactId>reconciler</artifactId></dependency>
     <dependency><groupId>io.stackctl</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>io.stackctl</groupId><artifactId>compose-model</artifactId></dependency>
     <dependency><groupId>io.stackctl</groupId><artifactId>cluster-node</artifactId></dependency>
+    <dependency><groupId>io.stackctl</groupId><artifactId>cluster-node</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.stackctl</groupId><artifactId>test-support</artifactId></dependency>
     <dependency><groupId>io.stackctl</groupId><artifactId>stackctl</artifactId>
       <!-- The CLI and the daemon each have a logging backend. Tests use the daemon's. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId></exclusion></exclusions></dependency>

@@ -3,6 +3,8 @@ package io.stackctl.node;
 import io.stackctl.node.member.NodeConfig;
 import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
+import io.stackctl.node.supervision.HeapKeeper;
+import io.stackctl.node.supervision.LogFile;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.logging.Level;

@@ -1,4 +1,4 @@
-/** The daemon: its composition root and configuration. */
+/** The daemon's entry point and composition root. */
 @NullMarked
 package io.stackctl.node;
 

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /**
  * Finds ports for tests that are free for UDP and TCP on all addresses, and below the ephemeral range. Several test
  * processes run at once, and probing a port briefly occupies it, so each process uses its own blocks. The class with
- * the same name in {@code test-fixtures} works the same way, but this module cannot depend on it.
+ * the same name in {@code test-support} checks only TCP, and uses another range.
  */
 public final class FreePorts {
     private static final int FIRST = 10_000;

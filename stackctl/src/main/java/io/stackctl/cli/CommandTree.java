@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.stackctl.cli.command.Branch;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.HelpOption;
 import io.stackctl.cli.command.HelpText;
@@ -7,8 +8,6 @@ import io.stackctl.cli.command.SpecCustomizer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -20,24 +19,6 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class CommandTree {
     /** Global options that take the next argument as their value. */
     private static final Set<String> WITH_VALUE = Set.of("-H", "--host", "--context", "--color", "--certificate");
-
-    /** A command or a group of commands. The first name is the primary name; the others are aliases. */
-    record Branch(List<String> names, Function<CommandContext, Object> maker, List<Branch> children) {
-        /** A command. */
-        static Branch leaf(Function<CommandContext, Object> maker, String... names) {
-            return new Branch(List.of(names), maker, List.of());
-        }
-
-        /** A group of commands. Run without a subcommand, it prints its help. */
-        static Branch group(String name, String description, List<Branch> children) {
-            return new Branch(List.of(name), context -> Group.of(context, description), children);
-        }
-
-        /** Instantiates the command; empty if it is defined by a {@code CommandSpec} rather than by its class alone. */
-        Optional<Callable<?>> made(CommandContext context) {
-            return maker.apply(context) instanceof Callable<?> command ? Optional.of(command) : Optional.empty();
-        }
-    }
 
     private CommandTree() {}
 

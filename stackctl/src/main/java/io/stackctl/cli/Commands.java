@@ -1,20 +1,27 @@
 package io.stackctl.cli;
 
-import static io.stackctl.cli.CommandTree.Branch.group;
-import static io.stackctl.cli.CommandTree.Branch.leaf;
+import static io.stackctl.cli.command.Branch.group;
+import static io.stackctl.cli.command.Branch.leaf;
 
-import io.stackctl.cli.CommandTree.Branch;
 import io.stackctl.cli.client.ContentKind;
+import io.stackctl.cli.command.Branch;
+import io.stackctl.cli.completion.CompletionCommand;
 import io.stackctl.cli.compose.ConfigCommand;
 import io.stackctl.cli.compose.ConvertCommand;
 import io.stackctl.cli.compose.ExplainCommand;
 import io.stackctl.cli.compose.ValidateCommand;
+import io.stackctl.cli.content.ContentCommands;
+import io.stackctl.cli.context.ContextCommands;
+import io.stackctl.cli.doctor.DoctorCommand;
 import io.stackctl.cli.files.CopyCommand;
 import io.stackctl.cli.migration.ImportCommand;
+import io.stackctl.cli.network.NetworkCommands;
+import io.stackctl.cli.node.NodeCommands;
 import io.stackctl.cli.service.AttachCommand;
 import io.stackctl.cli.service.ExecCommand;
 import io.stackctl.cli.service.LogsCommand;
 import io.stackctl.cli.service.RunCommand;
+import io.stackctl.cli.service.ServiceCommands;
 import io.stackctl.cli.stack.AbortCommand;
 import io.stackctl.cli.stack.DeployCommand;
 import io.stackctl.cli.stack.DiffCommand;
@@ -29,7 +36,14 @@ import io.stackctl.cli.stack.RemoveStacksCommand;
 import io.stackctl.cli.stack.RollbackCommand;
 import io.stackctl.cli.stack.StartCommand;
 import io.stackctl.cli.stack.StopCommand;
+import io.stackctl.cli.swarm.ClusterCommands;
+import io.stackctl.cli.system.DialStdioCommand;
+import io.stackctl.cli.system.EventsCommand;
+import io.stackctl.cli.system.InfoCommand;
+import io.stackctl.cli.system.InspectCommand;
+import io.stackctl.cli.system.VersionCommand;
 import io.stackctl.cli.usage.TopCommand;
+import io.stackctl.cli.volume.VolumeCommands;
 import java.util.List;
 
 /** Registers every command with its name and aliases. */
@@ -73,9 +87,9 @@ public final class Commands {
             group("service", "Manage services", ServiceCommands.ALL),
             group("network", "Manage networks", NetworkCommands.ALL),
             group("volume", "Manage volumes", VolumeCommands.ALL),
-            group("node", "Manage nodes", NodeCommands.NODE),
-            group("swarm", "Manage the swarm", NodeCommands.SWARM),
-            group("cluster", "Back up, restore and recover the cluster", ClusterCommands.ALL),
+            group("node", "Manage nodes", NodeCommands.ALL),
+            group("swarm", "Manage the swarm", ClusterCommands.SWARM),
+            group("cluster", "Back up, restore and recover the cluster", ClusterCommands.CLUSTER),
             group("stack", "Manage stacks", List.of(DEPLOY, REMOVE, LIST_STACKS, TASKS, SERVICES, CONFIG)),
             group("context", "Manage contexts (named cluster connections)", ContextCommands.ALL),
             leaf(InspectCommand::new, "inspect"),

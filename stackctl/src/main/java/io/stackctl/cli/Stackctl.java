@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "",
             "Run 'stackctl COMMAND --help' for more information on a command."
         })
-final class Stackctl implements Callable<Integer> {
+public final class Stackctl implements Callable<Integer> {
     private static final String SHORT_VERSION = "-v";
     private static final String LONG_VERSION = "--version";
     static final List<String> VERSION_FLAGS = List.of(SHORT_VERSION, LONG_VERSION);
@@ -77,7 +77,7 @@ final class Stackctl implements Callable<Integer> {
     }
 
     /** Runs one command line, reports any failure, and returns the exit code. */
-    static int run(CommandContext original, String... arguments) {
+    public static int run(CommandContext original, String... arguments) {
         var context = TemplateOutput.adjust(original, List.of(arguments));
         var forms = System.getProperty(FastParser.PROPERTY);
         try {

@@ -1,6 +1,6 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.CommandTree.Branch;
+import io.stackctl.cli.command.Branch;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.HelpText;
 import io.stackctl.cli.flags.Flag;

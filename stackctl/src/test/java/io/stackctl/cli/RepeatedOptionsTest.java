@@ -2,7 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.CommandTree.Branch;
+import io.stackctl.cli.command.Branch;
 import io.stackctl.cli.command.CommandContext;
 import java.util.ArrayList;
 import java.util.List;

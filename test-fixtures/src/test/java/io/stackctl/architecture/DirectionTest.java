@@ -48,7 +48,7 @@ class DirectionTest {
                         "io.stackctl.node.control..",
                         "io.stackctl.node.engineapi.calls..",
                         "io.stackctl.node.member..",
-                        "io.stackctl.node.net..",
+                        "io.stackctl.node.io..",
                         "io.stackctl.node.store..",
                         "io.stackctl.node.trust..",
                         "io.stackctl.cli.client..")

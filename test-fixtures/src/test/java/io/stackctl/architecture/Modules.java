@@ -8,7 +8,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 final class Modules {
     static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .withImportOption(location -> !location.contains("/test-fixtures"))
+            .withImportOption(location -> !location.contains("/test-fixtures")
+                    && !location.contains("/test-support")
+                    && !location.contains("-tests.jar"))
             .importPackages("io.stackctl");
 
     static final String[] RECONCILER = {

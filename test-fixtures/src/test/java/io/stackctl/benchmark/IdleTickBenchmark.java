@@ -33,14 +33,14 @@ public class IdleTickBenchmark {
     public String size = "";
 
     private ClusterState state = ClusterState.EMPTY;
-    private Observed observed = Running.observed(ClusterState.EMPTY, Size.START);
+    private Observed observed = ConvergedCluster.observed(ClusterState.EMPTY, ClusterSize.START);
     private final Memo memo = new Memo();
 
     @Setup
     public void settle() {
-        state = Running.all(Size.parse(size));
-        observed = Running.observed(state, state.at());
-        Reconciler.tick(state, observed, Running.ids(), memo);
+        state = ConvergedCluster.all(ClusterSize.parse(size));
+        observed = ConvergedCluster.observed(state, state.at());
+        Reconciler.tick(state, observed, ConvergedCluster.ids(), memo);
         if (!everything().changes().isEmpty() || !withMemo().changes().isEmpty()) {
             throw new IllegalStateException("the cluster is not idle");
         }
@@ -48,11 +48,11 @@ public class IdleTickBenchmark {
 
     @Benchmark
     public Tick everything() {
-        return Reconciler.tick(state, observed, Running.ids());
+        return Reconciler.tick(state, observed, ConvergedCluster.ids());
     }
 
     @Benchmark
     public Tick withMemo() {
-        return Reconciler.tick(state, observed, Running.ids(), memo);
+        return Reconciler.tick(state, observed, ConvergedCluster.ids(), memo);
     }
 }

@@ -41,7 +41,7 @@ public class PlacementBenchmark {
 
     @Setup
     public void fill() {
-        state = Size.parse(size).waiting();
+        state = ClusterSize.parse(size).waiting();
         var placements = place();
         if (!placements.reasons().isEmpty()) {
             throw new IllegalStateException(
@@ -51,7 +51,7 @@ public class PlacementBenchmark {
 
     @Benchmark
     public Placements place() {
-        var loads = NodeLoads.of(state, Size.START);
+        var loads = NodeLoads.of(state, ClusterSize.START);
         var bySpec = new TreeMap<SpecKey, List<Task>>();
         state.tasks()
                 .values()

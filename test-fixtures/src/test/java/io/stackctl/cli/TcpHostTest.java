@@ -15,13 +15,13 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.fixtures.FreePorts;
-import io.stackctl.fixtures.MemoryStore;
+import io.stackctl.fixtures.node.MemoryStore;
 import io.stackctl.node.ClientChannel;
 import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.request.InitializeCluster;
-import io.stackctl.node.net.EventLoops;
+import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Dialer;
 import io.stackctl.node.trust.NodeCertificate;
@@ -132,12 +132,12 @@ class TcpHostTest {
         return new Dialer(loops, own).dial(new PeerAddress("127.0.0.1", port.port()));
     }
 
-    private ToolRun run(String line) {
+    private CliRun run(String line) {
         return run(Map.of(), line.split(" ", -1));
     }
 
     /** Runs a command. A unix:// host represents the manager's local socket, but is served through its TCP port. */
-    private ToolRun run(Map<String, String> variables, String... arguments) {
+    private CliRun run(Map<String, String> variables, String... arguments) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         var terminal = new Terminal(
@@ -156,10 +156,10 @@ class TcpHostTest {
                 host -> host instanceof HostAddress.Tcp ? ClusterClient.connect(host) : ClusterClient.over(local()),
                 new GlobalOptions());
         int code = Stackctl.run(context, arguments);
-        return new ToolRun(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        return new CliRun(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    private ToolRun good(String line) {
+    private CliRun good(String line) {
         var run = run(line);
         assertThat(run.code()).as(line + "\n" + run.all()).isZero();
         return run;

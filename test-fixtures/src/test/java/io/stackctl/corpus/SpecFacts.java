@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Flattens a stack spec into named facts, in the format of {@link PeerFacts}. */
+/** Flattens a stack spec into named facts, in the format of {@link DockerRequestFacts}. */
 final class SpecFacts {
     private final SortedMap<String, String> facts = new TreeMap<>();
 

@@ -37,7 +37,7 @@ final class StackCheck {
                 .orElseThrow()
                 .requests()
                 .map(requests -> compare(
-                        PeerFacts.of(requests),
+                        DockerRequestFacts.of(requests),
                         SpecFacts.of(converted, shortTmpfs(loaded.file().get()))))
                 .orElseGet(() -> new Verdict.Wider(errorsOfPeersReading(one)));
     }

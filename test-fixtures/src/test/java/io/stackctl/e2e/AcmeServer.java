@@ -1,7 +1,7 @@
 package io.stackctl.e2e;
 
 import io.stackctl.fixtures.Await;
-import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.lab.Fabric;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -55,7 +55,7 @@ final class ApiMeasurements {
 
     private void measure(List<String> parts) throws Exception {
         try (var engine = TestEngine.start(EngineOptions.plain());
-                var _ = new Peer(engine);
+                var _ = new SwarmBaseline(engine);
                 var machine = Installation.founded(root, engine.host())) {
             sockets.put(PEER, engine.socket());
             sockets.put("stackctl", machine.dockerSocket());
@@ -151,7 +151,7 @@ final class ApiMeasurements {
     /** The time from the start of the command to the start of the last container. */
     private Duration deploy(TestEngine engine, Path socket, int count) throws Exception {
         var followers = new ArrayList<EventFollower>();
-        try (var starts = new Starts(engine.host(), REPLICAS)) {
+        try (var starts = new ContainerStarts(engine.host(), REPLICAS)) {
             for (int number = 0; number < count; number++) {
                 followers.add(EventFollower.of(socket));
             }

@@ -120,7 +120,7 @@ class ApiReadsTest {
         assertThat(get("/networks/front").body().has("Services")).isFalse();
         var front = get("/networks/front?verbose=true").body();
         assertThat(front.at("/Peers/0/IP").asString()).isEqualTo("127.0.0.1");
-        assertThat(new DockerAnswers().differences("/networks", front)).isEmpty();
+        assertThat(new DockerResponseShapes().differences("/networks", front)).isEmpty();
         assertThat(front.at("/Services/web/Tasks/0/EndpointIP").asString() + "/")
                 .isEqualTo(get("/tasks")
                         .body()

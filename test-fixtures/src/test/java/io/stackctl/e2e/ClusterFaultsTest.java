@@ -2,7 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.TestImages;
 import java.time.Duration;
@@ -221,7 +221,7 @@ class ClusterFaultsTest {
         assertThat(cluster.containers()).isEqualTo(before);
     }
 
-    private static ToolRun create(Member asked, String name) {
+    private static CliRun create(Member asked, String name) {
         return asked.runWith("content", "config", "create", name, "-");
     }
 

@@ -17,13 +17,13 @@ class ClusterFirewallsTest {
 
     private LabCluster cluster;
     private Member guarded;
-    private ClusterWays ways;
+    private ClusterConnectivity ways;
 
     @BeforeEach
     void deploy() {
         cluster = LAB.cluster();
         guarded = cluster.member(5);
-        ways = new ClusterWays(cluster);
+        ways = new ClusterConnectivity(cluster);
         ways.deploy(cluster.member(1));
     }
 

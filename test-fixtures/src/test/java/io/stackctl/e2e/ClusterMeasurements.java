@@ -53,7 +53,7 @@ final class ClusterMeasurements {
             }
         }
         if (parts.contains("peer")) {
-            PeerCluster.measure(figures);
+            SwarmClusterMeasurements.measure(figures);
             figures.write(Path.of(arguments[0]));
         }
         System.exit(0);
@@ -107,7 +107,7 @@ final class ClusterMeasurements {
             cluster.deployed(leader, "demo", LABELLED);
             label(to, "pool=a");
             // Uses events, because polling for containers would slow down the engine being measured.
-            try (var starts = new Starts(to.host().engine().address(), 5)) {
+            try (var starts = new ContainerStarts(to.host().engine().address(), 5)) {
                 long begin = System.nanoTime();
                 loss.of(from);
                 figures.add(name + ": five tasks run elsewhere", starts.await(begin));

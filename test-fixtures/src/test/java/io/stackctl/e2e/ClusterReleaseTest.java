@@ -2,7 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.engine.TestRegistry;
 import io.stackctl.fixtures.lab.PackageLayer;
 import java.io.IOException;
@@ -132,7 +132,7 @@ class ClusterReleaseTest {
         return registry.push(manager.host().engine().client(), POSTGRES);
     }
 
-    private ToolRun deploy(int release, String migration, String... flags) {
+    private CliRun deploy(int release, String migration, String... flags) {
         var file = manager.write("shop.yml", stack(image, release, migration));
         var arguments = new ArrayList<>(List.of(
                 "deploy",
@@ -145,10 +145,10 @@ class ClusterReleaseTest {
                 file.toString()));
         arguments.addAll(List.of(flags));
         arguments.add("shop");
-        return ToolRun.loggedIn(manager.socket(), dockerConfig, arguments.toArray(String[]::new));
+        return CliRun.loggedIn(manager.socket(), dockerConfig, arguments.toArray(String[]::new));
     }
 
-    private static void exitsWith(int code, ToolRun run) {
+    private static void exitsWith(int code, CliRun run) {
         assertThat(run.code()).as(run.all()).isEqualTo(code);
     }
 

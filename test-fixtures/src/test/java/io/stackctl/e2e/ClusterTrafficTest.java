@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.fixtures.Await;
-import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.fixtures.lab.Fabric;
 import io.stackctl.fixtures.lab.Lab;

@@ -32,7 +32,7 @@ class ClusterUpgradeTest {
             throws IOException {
         var former = FormerBuild.of(FormerBuild.FORMAT_1);
         try (var cluster = LabCluster.found(Lab.start(3), managers, former)) {
-            var ways = new ClusterWays(cluster);
+            var ways = new ClusterConnectivity(cluster);
             ways.place(cluster.leader());
             try (var load = new ClusterLoad(cluster, 3, cluster.members(), cluster.members())) {
                 var before = containers(cluster);

@@ -3,7 +3,7 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
-import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.lab.PackageLayer;
 import java.nio.file.Files;
 import java.nio.file.Path;

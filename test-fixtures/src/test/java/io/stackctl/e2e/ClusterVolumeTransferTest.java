@@ -2,9 +2,9 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
-import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestImages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -274,7 +274,7 @@ class ClusterVolumeTransferTest {
         Commands.require(command);
     }
 
-    private static void refused(ToolRun run, String reason) {
+    private static void refused(CliRun run, String reason) {
         assertThat(run.code()).as(run.all()).isEqualTo(1);
         assertThat(run.err()).contains(reason);
     }

@@ -182,7 +182,7 @@ final class ControlMeasurements {
                 figures.add(name + ", the first seconds", "1/s", write(cluster, writers, WRITING));
                 write(cluster, writers, WARMING_UP);
                 for (int round = 0; round < 3; round++) {
-                    var profile = new ProcessorProfile(
+                    var profile = new CpuProfile(
                             cluster.managers().stream().map(IdleDaemons::pid).toList());
                     double rate = write(cluster, writers, WRITING);
                     profile.into(figures, name + ", for each 1,000", rate * WRITING.toSeconds() / 1000);

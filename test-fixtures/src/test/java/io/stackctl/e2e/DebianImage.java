@@ -1,6 +1,6 @@
 package io.stackctl.e2e;
 
-import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.lab.Host;
 import io.stackctl.fixtures.lab.Lab;
 import io.stackctl.fixtures.lab.PackageLayer;

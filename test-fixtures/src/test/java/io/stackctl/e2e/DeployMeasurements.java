@@ -4,7 +4,7 @@ import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
-import io.stackctl.node.agent.PlainLoop;
+import io.stackctl.node.agent.EngineBaseline;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -67,8 +67,8 @@ final class DeployMeasurements {
         try (var engine = TestEngine.start(EngineOptions.plain())) {
             for (int round = 0; round < (parts.contains("replicas") ? 4 : 0); round++) {
                 boolean counted = round > 0;
-                try (var loop = new PlainLoop(engine.host(), Files.createTempDirectory(root, "loop"))) {
-                    var profile = new ProcessorProfile(List.of());
+                try (var loop = new EngineBaseline(engine.host(), Files.createTempDirectory(root, "loop"))) {
+                    var profile = new CpuProfile(List.of());
                     var took = loop.start(REPLICAS, TestImages.IDLE);
                     if (counted) {
                         profile.into(figures, "50 replicas: plain loop");
@@ -86,8 +86,8 @@ final class DeployMeasurements {
     private void ours(TestEngine engine, boolean counted) throws Exception {
         try (var machine = Installation.founded(root, engine.host())) {
             machine.write("stack.yml", STACK);
-            try (var starts = new Starts(engine.host(), REPLICAS)) {
-                var profile = new ProcessorProfile(List.of(machine.pid()));
+            try (var starts = new ContainerStarts(engine.host(), REPLICAS)) {
+                var profile = new CpuProfile(List.of(machine.pid()));
                 long begin = System.nanoTime();
                 var deploy = machine.start("deploy", "--detach", "-c", "stack.yml", "demo");
                 require(machine.end(deploy));
@@ -107,8 +107,8 @@ final class DeployMeasurements {
         var file = Files.writeString(Files.createTempDirectory(root, "peer").resolve("stack.yml"), STACK);
         for (int round = 0; round < 4; round++) {
             boolean counted = round > 0;
-            try (var peer = new Peer(engine);
-                    var starts = new Starts(engine.host(), REPLICAS)) {
+            try (var peer = new SwarmBaseline(engine);
+                    var starts = new ContainerStarts(engine.host(), REPLICAS)) {
                 long begin = System.nanoTime();
                 peer.docker("stack", "deploy", "--detach=true", "-c", file.toString(), "demo");
                 count(counted, "50 replicas: docker stack deploy to the last start", starts.await(begin));

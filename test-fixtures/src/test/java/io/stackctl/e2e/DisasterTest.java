@@ -2,7 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.fixtures.lab.Lab;
@@ -46,7 +46,7 @@ class DisasterTest {
         return tasks;
     }
 
-    private static ToolRun backup(Member manager, String file) {
+    private static CliRun backup(Member manager, String file) {
         return manager.runWith(
                 PASSPHRASE,
                 "cluster",
@@ -57,7 +57,7 @@ class DisasterTest {
                 "-");
     }
 
-    private static ToolRun restore(Member machine, Member source, String file, String passphrase) {
+    private static CliRun restore(Member machine, Member source, String file, String passphrase) {
         return machine.runWith(
                 passphrase,
                 "cluster",
@@ -153,7 +153,7 @@ class DisasterTest {
     @Tag("e2e")
     void aClusterWhoseManagersAreAllLostComesBackFromABackupOnItsAddressAndOnANewMachine() {
         try (var cluster = new LabCluster(Lab.start(3), 1)) {
-            TrainedCaches.make();
+            AotCaches.make();
             cluster.members().forEach(Member::startDaemon);
             cluster.members().forEach(Member::awaitDaemon);
             var manager = cluster.member(1);

@@ -3,8 +3,8 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.FreePorts;
-import io.stackctl.fixtures.engine.Commands;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

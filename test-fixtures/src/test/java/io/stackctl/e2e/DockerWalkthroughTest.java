@@ -23,7 +23,7 @@ class DockerWalkthroughTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @RegisterExtension
-    static final SharedMachine SHARED = new SharedMachine();
+    static final SharedNode SHARED = new SharedNode();
 
     @TempDir
     private Path folder;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("e2e")
 class FirstStartTest {
     @RegisterExtension
-    static final SharedMachine SHARED = new SharedMachine();
+    static final SharedNode SHARED = new SharedNode();
 
     @Test
     void aServiceStartsWhenTheJobBeforeItHasEndedWellAndItsDatabaseIsHealthy() throws IOException {

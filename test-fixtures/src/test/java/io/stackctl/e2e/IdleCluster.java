@@ -2,10 +2,10 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FreePorts;
-import io.stackctl.node.docker.TmpfsMount;
+import io.stackctl.node.docker.mount.TmpfsMount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ final class IdleCluster implements AutoCloseable {
         Await.until(
                 "the new node is a manager",
                 LIMIT,
-                () -> ToolRun.of(socket, "", "node", "ls").code() == 0);
+                () -> CliRun.of(socket, "", "node", "ls").code() == 0);
     }
 
     private void join(Path socket, String role, String manager) {
@@ -105,7 +105,7 @@ final class IdleCluster implements AutoCloseable {
     }
 
     private static boolean listens(Path socket) {
-        return Files.exists(socket) && ToolRun.of(socket, "", "version").code() == 0;
+        return Files.exists(socket) && CliRun.of(socket, "", "version").code() == 0;
     }
 
     private static String freeAddress() {
@@ -131,12 +131,12 @@ final class IdleCluster implements AutoCloseable {
     }
 
     void toolWith(String input, String... arguments) {
-        var run = ToolRun.of(socket(), input, arguments);
+        var run = CliRun.of(socket(), input, arguments);
         assertThat(run.code()).as(run.all()).isZero();
     }
 
     private static String good(Path socket, String... arguments) {
-        var run = ToolRun.of(socket, "", arguments);
+        var run = CliRun.of(socket, "", arguments);
         assertThat(run.code())
                 .as("%s\n%s", String.join(" ", arguments), run.all())
                 .isZero();

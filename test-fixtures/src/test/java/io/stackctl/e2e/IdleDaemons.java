@@ -1,11 +1,11 @@
 package io.stackctl.e2e;
 
 import io.stackctl.fixtures.Await;
-import io.stackctl.node.HeapKeeper;
 import io.stackctl.node.NodeDaemon;
 import io.stackctl.node.member.NodeConfig;
 import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;
+import io.stackctl.node.supervision.HeapKeeper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.stackctl.e2e;
 
 import io.stackctl.cluster.Node;
-import io.stackctl.fixtures.FakeUses;
+import io.stackctl.fixtures.node.FakeContainerOperations;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.ContainerOperations;
 import io.stackctl.node.docker.ContainerRuntime;
@@ -198,7 +198,7 @@ final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public ContainerOperations uses(String container) {
-        return new FakeUses(container, () -> containers.containsKey(container));
+        return new FakeContainerOperations(container, () -> containers.containsKey(container));
     }
 
     @Override

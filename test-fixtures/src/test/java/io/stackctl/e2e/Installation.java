@@ -1,6 +1,6 @@
 package io.stackctl.e2e;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FreePorts;
 import io.stackctl.node.control.ContainedBugs;
@@ -104,7 +104,7 @@ final class Installation implements AutoCloseable {
         this.folder = folder;
         this.engine = engine;
         this.environment = Map.copyOf(environment);
-        TrainedCaches.make();
+        AotCaches.make();
         this.daemon = startDaemon();
     }
 
@@ -267,7 +267,7 @@ final class Installation implements AutoCloseable {
     }
 
     Ended ask(byte[] input, String... arguments) {
-        var run = ToolRun.of(folder.resolve("run/stackctl.sock"), new String(input, StandardCharsets.UTF_8), arguments);
+        var run = CliRun.of(folder.resolve("run/stackctl.sock"), new String(input, StandardCharsets.UTF_8), arguments);
         return new Ended(run.code(), run.out(), run.err());
     }
 

@@ -2,7 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.lab.Lab;
 import io.stackctl.node.control.ContainedBugs;
@@ -77,7 +77,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     private static LabCluster found(LabCluster cluster) {
-        TrainedCaches.make();
+        AotCaches.make();
         try {
             cluster.members.forEach(Member::startDaemon);
             cluster.members.forEach(Member::awaitDaemon);
@@ -231,7 +231,7 @@ final class LabCluster implements AutoCloseable {
     }
 
     /** Deploys and waits until the stack has settled. */
-    ToolRun deploy(Member asked, String stack, String compose) {
+    CliRun deploy(Member asked, String stack, String compose) {
         var file = asked.write(stack + ".yml", compose);
         return asked.run("deploy", "--timeout", "5m", "-c", file.toString(), stack);
     }

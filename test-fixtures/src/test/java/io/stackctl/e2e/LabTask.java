@@ -1,6 +1,6 @@
 package io.stackctl.e2e;
 
-import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestImages;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package io.stackctl.e2e;
 
-import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.Commands;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

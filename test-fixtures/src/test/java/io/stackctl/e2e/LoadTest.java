@@ -17,7 +17,7 @@ class LoadTest {
     private static final int REQUESTS = 1_000;
 
     @RegisterExtension
-    static final SharedMachine SHARED = new SharedMachine();
+    static final SharedNode SHARED = new SharedNode();
 
     @TempDir
     static Path root;

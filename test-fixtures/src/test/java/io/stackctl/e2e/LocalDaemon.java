@@ -2,7 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.FreePorts;
 import io.stackctl.node.DaemonBugs;
@@ -121,17 +121,17 @@ final class LocalDaemon implements AutoCloseable {
         return folder.resolve("run").resolve("stackctl.sock");
     }
 
-    ToolRun ask(String... arguments) {
-        return ToolRun.of(socket(), "", arguments);
+    CliRun ask(String... arguments) {
+        return CliRun.of(socket(), "", arguments);
     }
 
     /** Starts a command asynchronously. {@code err} receives its stderr as it is written. */
-    CompletableFuture<ToolRun> begin(ByteArrayOutputStream err, String... arguments) {
-        return ToolRun.begun(socket(), err, arguments);
+    CompletableFuture<CliRun> begin(ByteArrayOutputStream err, String... arguments) {
+        return CliRun.begun(socket(), err, arguments);
     }
 
-    ToolRun tell(String input, String... arguments) {
-        return ToolRun.of(socket(), input, arguments);
+    CliRun tell(String input, String... arguments) {
+        return CliRun.of(socket(), input, arguments);
     }
 
     /** Returns the output of a command that must succeed. */

@@ -2,7 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class LongRefusalTest {
             assertWhole(manager.ask("deploy", "-c", file.toString(), "demo"));
 
             var config = root.resolve("config");
-            var created = ToolRun.configured(
+            var created = CliRun.configured(
                     config,
                     "context",
                     "create",
@@ -44,11 +44,11 @@ class LongRefusalTest {
                     "--certificate-from",
                     manager.host());
             assertThat(created.code()).as(created.all()).isZero();
-            assertWhole(ToolRun.configured(config, "--context", "prod", "deploy", "-c", file.toString(), "demo"));
+            assertWhole(CliRun.configured(config, "--context", "prod", "deploy", "-c", file.toString(), "demo"));
         }
     }
 
-    private static void assertWhole(ToolRun refused) {
+    private static void assertWhole(CliRun refused) {
         assertThat(refused.code()).as(refused.all()).isEqualTo(6);
         assertThat(refused.err())
                 .contains(IntStream.range(0, SERVICES)

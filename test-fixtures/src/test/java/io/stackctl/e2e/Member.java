@@ -3,9 +3,9 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.PruneType;
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.Await;
-import io.stackctl.fixtures.OwnedFolder;
+import io.stackctl.fixtures.OwnedDirectory;
 import io.stackctl.fixtures.lab.Host;
 import io.stackctl.fixtures.lab.HostProcess;
 import java.io.IOException;
@@ -125,7 +125,7 @@ final class Member {
     /** Reboots the host without its cluster data. Images and volumes remain. */
     void comeBackWithoutData() {
         host.powerOff();
-        OwnedFolder.delete(host.folder().resolve("data"));
+        OwnedDirectory.delete(host.folder().resolve("data"));
         powerOn();
         host.engine().awaitAnswer();
         awaitDaemon();
@@ -152,12 +152,12 @@ final class Member {
         startDaemon();
     }
 
-    ToolRun run(String... arguments) {
-        return ToolRun.of(socket, "", arguments);
+    CliRun run(String... arguments) {
+        return CliRun.of(socket, "", arguments);
     }
 
-    ToolRun runWith(String input, String... arguments) {
-        return ToolRun.of(socket, input, arguments);
+    CliRun runWith(String input, String... arguments) {
+        return CliRun.of(socket, input, arguments);
     }
 
     /** Starts a long-running CLI command in a separate process that writes its output to the file. */

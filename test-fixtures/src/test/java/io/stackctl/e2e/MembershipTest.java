@@ -3,7 +3,7 @@ package io.stackctl.e2e;
 import static io.stackctl.e2e.LocalDaemon.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.cluster.Trust;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.docker.ContainerRuntime.OwnContainer;
@@ -295,7 +295,7 @@ class MembershipTest {
                     manager.host());
             var connections = new AtomicInteger();
 
-            var rotated = ToolRun.configured(
+            var rotated = CliRun.configured(
                     root.resolve("config"),
                     () -> {
                         if (connections.getAndIncrement() > 0) {
@@ -318,8 +318,8 @@ class MembershipTest {
         }
     }
 
-    private ToolRun tool(String... arguments) {
-        var run = ToolRun.configured(root.resolve("config"), arguments);
+    private CliRun tool(String... arguments) {
+        var run = CliRun.configured(root.resolve("config"), arguments);
         assertThat(run.code()).as(run.all()).isZero();
         return run;
     }

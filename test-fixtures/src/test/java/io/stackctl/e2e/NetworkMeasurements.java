@@ -22,22 +22,22 @@ final class NetworkMeasurements {
         }
         var figures = new Figures();
         if (parts.contains("tables")) {
-            NodeTables.measure(figures);
+            NodeTableMeasurements.measure(figures);
             figures.write(file);
         }
         if (parts.contains("sessions")) {
-            ManySessions.measure(figures);
+            SessionMeasurements.measure(figures);
             figures.write(file);
         }
         if (parts.contains("ways") || parts.contains("news")) {
             try (var cluster = LabCluster.found(3, 2)) {
                 if (parts.contains("ways")) {
-                    new WaysToTask(cluster, figures).measure();
+                    new NetworkPathMeasurements(cluster, figures).measure();
                     figures.write(file);
                     cluster.restore();
                 }
                 if (parts.contains("news")) {
-                    new NewsOfTasks(cluster, figures).measure();
+                    new TaskPropagationMeasurements(cluster, figures).measure();
                     figures.write(file);
                 }
             }

@@ -26,7 +26,7 @@ class PrivateRegistryTest {
     private static final String PASSWORD = UUID.randomUUID().toString();
 
     @RegisterExtension
-    static final SharedMachine SHARED = new SharedMachine();
+    static final SharedNode SHARED = new SharedNode();
 
     @TempDir
     static Path folder;

@@ -37,7 +37,7 @@ class RecordedExchangesTest {
     private static final Map<String, String> NAMING =
             Map.of("service", "services", "node", "nodes", "id", "", "name", "");
 
-    private final DockerAnswers fields = new DockerAnswers();
+    private final DockerResponseShapes fields = new DockerResponseShapes();
     private final Map<String, String> recordedNames = new HashMap<>();
     private final Map<String, Map<String, String>> ourIds = new TreeMap<>();
 

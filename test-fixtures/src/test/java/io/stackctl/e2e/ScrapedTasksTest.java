@@ -3,8 +3,8 @@ package io.stackctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.FreePorts;
-import io.stackctl.fixtures.engine.Commands;
 import io.stackctl.fixtures.engine.TestImages;
 import java.io.IOException;
 import java.net.URI;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class ScrapedTasksTest {
     @RegisterExtension
-    static final SharedMachine SHARED = new SharedMachine();
+    static final SharedNode SHARED = new SharedNode();
 
     @TempDir
     private Path folder;

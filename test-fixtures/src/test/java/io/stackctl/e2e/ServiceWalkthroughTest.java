@@ -17,7 +17,7 @@ class ServiceWalkthroughTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @RegisterExtension
-    static final SharedMachine SHARED = new SharedMachine();
+    static final SharedNode SHARED = new SharedNode();
 
     @Test
     void aServiceIsMadeLookedAtScaledAndRemoved() {

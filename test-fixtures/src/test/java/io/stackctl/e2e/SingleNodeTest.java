@@ -8,7 +8,7 @@ import io.stackctl.fixtures.FreePorts;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
-import io.stackctl.node.agent.Canary;
+import io.stackctl.node.agent.SecretCanary;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -161,7 +161,7 @@ class SingleNodeTest {
 
     @Test
     void aSecretReachesItsTaskAndNothingElse() throws Exception {
-        var canary = Canary.random();
+        var canary = SecretCanary.random();
         var created = machine.run(canary.bytes(), "secret", "create", "password", "-");
         assertThat(created.code()).as(created.all()).isZero();
         var deployed = deploy("""

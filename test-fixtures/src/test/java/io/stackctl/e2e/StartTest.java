@@ -20,7 +20,7 @@ class StartTest {
 
     @Test
     void aListOfTasksLoadsNoMoreClassesThanItDid(@TempDir Path folder) throws IOException, InterruptedException {
-        TrainedCaches.make();
+        AotCaches.make();
         var file = Files.writeString(folder.resolve("stack.yml"), "services: {web: {image: \"web:1\"}}\n");
         try (var daemon = new LocalDaemon(folder, "m")) {
             daemon.init();

@@ -7,7 +7,7 @@ import io.stackctl.fixtures.FreePorts;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
-import io.stackctl.node.agent.Canary;
+import io.stackctl.node.agent.SecretCanary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -35,7 +35,7 @@ class SwarmImportTest {
     private Path folder;
 
     private TestEngine engine;
-    private Peer swarm;
+    private SwarmBaseline swarm;
     private Installation machine;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
@@ -44,7 +44,7 @@ class SwarmImportTest {
     void start() throws IOException {
         // Swarm mode is incompatible with live-restore.
         engine = TestEngine.start(EngineOptions.plain());
-        swarm = new Peer(engine);
+        swarm = new SwarmBaseline(engine);
         machine = Installation.founded(folder, engine.host());
     }
 
@@ -94,7 +94,7 @@ class SwarmImportTest {
     @Test
     void aStackMovesWithItsPortItsVolumeItsConfigsAndItsSecrets() throws Exception {
         int port = FreePorts.next();
-        var canary = Canary.random();
+        var canary = SecretCanary.random();
         var secret = Files.write(folder.resolve("key"), canary.bytes());
         Files.writeString(folder.resolve("page"), "hello\n");
         deployThere("shop", """

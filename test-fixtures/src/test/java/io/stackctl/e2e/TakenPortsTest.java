@@ -2,7 +2,7 @@ package io.stackctl.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.ToolRun;
+import io.stackctl.cli.CliRun;
 import io.stackctl.fixtures.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,12 +55,12 @@ class TakenPortsTest {
         }
     }
 
-    private static void assertRefused(ToolRun run, String holder) {
+    private static void assertRefused(CliRun run, String holder) {
         assertThat(run.code()).as(run.all()).isEqualTo(1);
         assertThat(run.err()).contains(holder, "nothing was changed");
     }
 
-    private ToolRun deploy(LocalDaemon manager, String published, int replicas) throws IOException {
+    private CliRun deploy(LocalDaemon manager, String published, int replicas) throws IOException {
         var file = Files.writeString(folder.resolve("stack.yml"), """
                 services:
                   web:

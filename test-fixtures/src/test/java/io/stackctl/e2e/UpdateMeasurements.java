@@ -3,7 +3,7 @@ package io.stackctl.e2e;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
-import io.stackctl.node.agent.PlainLoop;
+import io.stackctl.node.agent.EngineBaseline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ final class UpdateMeasurements {
         }
         if (parts.contains("peer")) {
             try (var engine = TestEngine.start(EngineOptions.plain())) {
-                new PeerUpdates(engine, figures, root).measure(ROUNDS);
+                new SwarmUpdateMeasurements(engine, figures, root).measure(ROUNDS);
             }
         }
     }
@@ -89,7 +89,7 @@ final class UpdateMeasurements {
         var rollout = "parallelism: 2, order: " + order;
         deploy(machine, "ten", ten(TestImages.IDLE, rollout), 0);
         for (int round = 0; round <= ROUNDS; round++) {
-            var profile = new ProcessorProfile(List.of(machine.pid()));
+            var profile = new CpuProfile(List.of(machine.pid()));
             var took = deploy(machine, "ten", ten(round % 2 == 0 ? TestImages.IDLE_2 : TestImages.IDLE, rollout), 0);
             if (round > 0) {
                 profile.into(figures, "10 replicas, 2 at a time, " + order + ": deploy");
@@ -97,7 +97,7 @@ final class UpdateMeasurements {
                 figures.add("10 replicas, 2 at a time, " + order + ": deploy without the monitor", took.minus(MONITOR));
             }
             if (round % 2 == 1) {
-                try (var loop = new PlainLoop(engine.host(), Files.createTempDirectory(root, "loop"))) {
+                try (var loop = new EngineBaseline(engine.host(), Files.createTempDirectory(root, "loop"))) {
                     figures.add(
                             "10 replicas, 2 at a time, " + order + ": plain loop",
                             loop.update(10, TestImages.IDLE, order == LoadStack.Order.STOP_FIRST));

@@ -68,7 +68,7 @@ final class ComposeBenchmark {
         long memory = Long.MAX_VALUE;
         int code = 0;
         for (int run = 0; run < runs; run++) {
-            ToolProcess.Ended ended = ToolProcess.run(folder, new ArrayList<>(command));
+            CliProcess.Ended ended = CliProcess.run(folder, new ArrayList<>(command));
             time = Math.min(time, ended.time().toMillis());
             memory = Math.min(memory, ended.peakKilobytes() >> 10);
             code = ended.code();

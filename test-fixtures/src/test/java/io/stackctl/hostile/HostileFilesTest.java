@@ -22,7 +22,7 @@ class HostileFilesTest {
     void theToolAnswersInLittleMemory(HostileFile file) throws IOException, InterruptedException {
         file.write(folder);
 
-        ToolProcess.Ended ended = ToolProcess.run(folder, HEAP, "config", "-c", "compose.yaml");
+        CliProcess.Ended ended = CliProcess.run(folder, HEAP, "config", "-c", "compose.yaml");
 
         String errors =
                 ended.errors().substring(0, Math.min(2_000, ended.errors().length()));

@@ -27,8 +27,8 @@ class LoadedClassesTest {
         Files.writeString(folder.resolve("compose.yaml"), "services: {web: {image: nginx, ports: ['80:80']}}\n");
         Path loaded = folder.resolve("loaded");
 
-        ToolProcess.Ended ended =
-                ToolProcess.run(folder, List.of("-Xlog:class+load:file=" + loaded), command.split(" ", -1));
+        CliProcess.Ended ended =
+                CliProcess.run(folder, List.of("-Xlog:class+load:file=" + loaded), command.split(" ", -1));
 
         assertThat(ended.code()).as(ended.errors()).isZero();
         assertThat(Files.readString(loaded))

@@ -2,7 +2,7 @@ package io.stackctl.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.lab.EmulatedMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,16 +25,16 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 class DebianKernelsTest {
     /** The test classes that need no engine. */
     private static final List<String> TESTS = List.of(
-            "conntrack.ConnectionTableTest",
-            "rules.ServiceAddressTest",
-            "rules.PublishedPortsTest",
-            "rules.StrangersTest",
-            "rules.Ipv6TableTest",
-            "rules.QuietConnectionsTest",
-            "rules.JoinedContainersTest",
-            "rules.BridgeFilterTest",
-            "rules.PublishedHostAddressesTest",
-            "rules.InputRuleTest");
+            "dataplane.conntrack.ConnectionTableTest",
+            "dataplane.rules.VirtualIpRulesTest",
+            "dataplane.rules.PublishedPortsTest",
+            "dataplane.rules.NonMemberTrafficTest",
+            "dataplane.rules.Ipv6TableTest",
+            "dataplane.rules.IdleConnectionsTest",
+            "dataplane.rules.AttachedContainerRulesTest",
+            "dataplane.rules.BridgeFilterTest",
+            "dataplane.rules.PublishedHostAddressesTest",
+            "dataplane.rules.InputRuleTest");
 
     /** Runs in the emulated machine and prints each result immediately. */
     static final class Runner implements TestExecutionListener {

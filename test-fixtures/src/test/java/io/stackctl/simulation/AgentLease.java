@@ -87,7 +87,7 @@ final class AgentLease {
     }
 
     private boolean calm() {
-        return world.weather.equals(Weather.FINE);
+        return world.weather.equals(FaultRates.FINE);
     }
 
     private Instant stopsAt(Lease lease) {

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Whenever a task with a private image or a secret is placed, the manager can build its node's assignments, and they include the registry
- * credentials. Other tasks are covered by {@link PicturesFollow}.
+ * credentials. Other tasks are covered by {@link DesiredStateConsistent}.
  */
 final class AssignmentsComplete implements Invariant {
     @Override

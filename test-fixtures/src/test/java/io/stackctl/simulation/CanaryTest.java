@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class CanaryTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(9);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(9);
     private final World world = cluster.world();
     private final Requests requests = cluster.requests();
     private List<TaskId> first = List.of();

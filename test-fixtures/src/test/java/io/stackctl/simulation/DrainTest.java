@@ -20,7 +20,7 @@ class DrainTest {
     private static final Duration STEP = Duration.ofMillis(100);
     private static final NodeId DRAINED = new NodeId("n0");
 
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(7);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(7);
     private final World world = cluster.world();
     private final Requests requests = cluster.requests();
 

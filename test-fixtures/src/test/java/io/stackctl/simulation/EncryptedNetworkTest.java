@@ -19,7 +19,7 @@ class EncryptedNetworkTest {
     private static final int ROOM = 100_000;
     private static final int REPLICAS = 6;
 
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(11);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(11);
     private final World world = cluster.world();
     private final Requests requests = cluster.requests();
 

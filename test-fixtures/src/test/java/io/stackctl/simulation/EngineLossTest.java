@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a task whose container died with its engine gets no traffic until it is reported as running again. */
 class EngineLossTest {
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(7);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(7);
     private final World world = cluster.world();
 
     @Test

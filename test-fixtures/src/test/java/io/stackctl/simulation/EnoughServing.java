@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * serving if its process runs and every node routes traffic to it.
  */
 final class EnoughServing implements Invariant {
-    private final TreeMap<String, Promise> promises = new TreeMap<>();
+    private final TreeMap<String, AvailabilityGuarantee> promises = new TreeMap<>();
 
     /** A scale-down counts even if a rollback reverts it in the same transaction. */
     @Override
@@ -57,7 +57,7 @@ final class EnoughServing implements Invariant {
             if (!promises.containsKey(service.name()) && serving < replicas) {
                 continue; // The first deploy has not finished.
             }
-            var promise = promises.computeIfAbsent(service.name(), _ -> new Promise(replicas));
+            var promise = promises.computeIfAbsent(service.name(), _ -> new AvailabilityGuarantee(replicas));
             int floor = promise.floor(world, service, replicas);
             Violation.unless(
                     serving >= floor,

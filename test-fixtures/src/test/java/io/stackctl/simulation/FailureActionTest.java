@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class FailureActionTest {
     private static final int REPLICAS = 4;
 
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(7);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(7);
     private final World world = cluster.world();
     private final Requests requests = cluster.requests();
 

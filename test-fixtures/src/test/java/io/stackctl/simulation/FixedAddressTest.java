@@ -76,8 +76,8 @@ class FixedAddressTest {
         assertRunsAt(cluster, "demo_ntp", FIRST);
     }
 
-    private static CalmCluster cluster(int seed) {
-        var cluster = CalmCluster.ofTwoNodes(seed);
+    private static FaultFreeCluster cluster(int seed) {
+        var cluster = FaultFreeCluster.ofTwoNodes(seed);
         cluster.requests().createNetwork("lan", Optional.of("172.30.5.0/28"));
         return cluster;
     }
@@ -90,7 +90,7 @@ class FixedAddressTest {
         return SpecBuilder.service(name).image("good:1").replicas(1).on("lan", address);
     }
 
-    private static void release(CalmCluster cluster, SpecBuilder... services) {
+    private static void release(FaultFreeCluster cluster, SpecBuilder... services) {
         assertThat(cluster.requests()
                         .release(Stream.of(services).map(SpecBuilder::build).toList()))
                 .isEmpty();
@@ -99,7 +99,7 @@ class FixedAddressTest {
         world.runUntil(world.now.plus(Duration.ofMinutes(1)));
     }
 
-    private static void assertRunsAt(CalmCluster cluster, String name, Ipv4Address address) {
+    private static void assertRunsAt(FaultFreeCluster cluster, String name, Ipv4Address address) {
         var world = cluster.world();
         var service = world.service(name).orElseThrow();
         assertThat(world.state.tasks().of(service.id()).values().filter(Task::alive))

@@ -13,43 +13,43 @@ final class Invariants {
     static List<Invariant> of(long seed) {
         var all = new ArrayList<>(cheap());
         if (seed % DEAR == 0) {
-            all.add(new PicturesFollow());
+            all.add(new DesiredStateConsistent());
         }
         return List.copyOf(all);
     }
 
     private static List<Invariant> cheap() {
         return List.of(
-                new OnlyForward(),
-                new OnlyItsOwner(),
+                new TaskStateMonotonic(),
+                new TaskFieldOwnership(),
                 new OneTaskPerSlot(),
                 new OneProcessPerSlot(),
-                new LeasedOnce(),
-                new OutBeforeStopped(),
-                new RoomOnNodes(),
+                new LeasedSlotRunsOnce(),
+                new DrainedBeforeStop(),
+                new NodeCapacityRespected(),
                 new EncryptedTogether(),
-                new AddressesOnce(),
-                new ReachedBeforeStart(),
-                new ReadyBeforePassedOn(),
+                new UniqueAddresses(),
+                new ReachableBeforeStart(),
+                new ReadyBeforeForwarding(),
                 new RestartsBounded(),
-                new RollbackKeepsWhatIsRight(),
-                new StackGoesBackWhole(),
-                new RollbackIsTold(),
+                new RollbackKeepsCurrentTasks(),
+                new StackRollsBackFully(),
+                new RollbackIsReported(),
                 new EnoughServing(),
-                new NotTooManyAtOnce(),
+                new UpdateRespectsParallelism(),
                 new DelayKept(),
                 new MonitorKept(),
                 new PausedStays(),
-                new StoppedRests(),
+                new StoppedStaysStopped(),
                 new CanaryHolds(),
-                new MovesInSteps(),
+                new RebalanceRespectsParallelism(),
                 new PreDeployFirst(),
                 new ScheduleKept(),
                 new RunsOnce(),
                 new DependenciesFirst(),
-                new SpecsThere(),
-                new ListsBounded(),
-                new ComesToAnEnd(),
+                new SpecsExist(),
+                new TaskHistoryBounded(),
+                new EventuallyConverges(),
                 new WaitsEnd(),
                 new Shortages());
     }

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests when a leased task on a lost node is replaced. {@link LeasedOnce} checks in every simulation that it never runs
+ * Tests when a leased task on a lost node is replaced. {@link LeasedSlotRunsOnce} checks in every simulation that it never runs
  * twice.
  */
 class LeaseTest {
     /** No random faults, but leases depend on heartbeats. */
-    private static final Weather CLEAR = new Weather(0, 0, 0, 1e-12);
+    private static final FaultRates CLEAR = new FaultRates(0, 0, 0, 1e-12);
 
     private static final Duration STEP = Duration.ofMillis(100);
     private static final Duration DOWN = Duration.ofSeconds(5);

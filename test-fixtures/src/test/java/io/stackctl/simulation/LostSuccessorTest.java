@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LostSuccessorTest {
     private static final Duration STEP = Duration.ofMillis(100);
 
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(7);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(7);
     private final World world = cluster.world();
 
     @ParameterizedTest

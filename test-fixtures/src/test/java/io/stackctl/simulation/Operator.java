@@ -100,7 +100,8 @@ final class Operator {
             case OperatorCommand.VolumeFailover(var enabled) -> volumes.failover(enabled);
             case OperatorCommand.ChangeLeader _ -> done(world.leader::change);
             case OperatorCommand.Faults(int seconds) ->
-                done(() -> Storm.ofFaults(world, world.now.plusSeconds(seconds)).begin());
+                done(() -> FaultInjector.ofFaults(world, world.now.plusSeconds(seconds))
+                        .begin());
         };
         world.coverage.count(command.getClass().getSimpleName() + (accepted ? "" : " refused"));
         if (!(command instanceof OperatorCommand.Wait)) {
@@ -169,7 +170,7 @@ final class Operator {
         var running = world.leader.asked().spec(live);
         var spec = running.withContainer(running.container().withImage(update.image()));
         var done = handlers.ask(
-                handlers.update(live, update.port() == 0 ? spec : Twisted.withPort(spec, update.port()), false));
+                handlers.update(live, update.port() == 0 ? spec : AlteredRecords.withPort(spec, update.port()), false));
         done.ifPresent(reply -> model(update.stack())
                 .updated(live, update.image(), !RequestReader.warnings(reply).isEmpty()));
         return done.isPresent();

@@ -38,18 +38,18 @@ final class OperatorScenario {
         this.seed = seed;
         boolean thorough = seed % THOROUGH == 0;
         var invariants = new ArrayList<Invariant>(
-                List.of(new ObjectsConsistent(), new AssignmentsComplete(), new ComesToAnEnd(), new WaitsEnd()));
+                List.of(new ObjectsConsistent(), new AssignmentsComplete(), new EventuallyConverges(), new WaitsEnd()));
         if (thorough) {
             invariants.addAll(List.of(
-                    new OnlyForward(),
-                    new OnlyItsOwner(),
+                    new TaskStateMonotonic(),
+                    new TaskFieldOwnership(),
                     new OneTaskPerSlot(),
-                    new RoomOnNodes(),
-                    new AddressesOnce(),
-                    new SpecsThere(),
+                    new NodeCapacityRespected(),
+                    new UniqueAddresses(),
+                    new SpecsExist(),
                     new PreDeployFirst(),
                     new RunsOnce(),
-                    new PicturesFollow()));
+                    new DesiredStateConsistent()));
         }
         world = new World(seed, coverage, invariants, thorough);
         operator = new Operator(world);
@@ -60,7 +60,7 @@ final class OperatorScenario {
         var scenario = new OperatorScenario(seed, coverage);
         if (script.stream().anyMatch(OperatorCommand.RemoveObject.class::isInstance)) {
             // An ended task's assignment keeps naming a config that was removed since, which no agent reads any more.
-            scenario.world.invariants.removeIf(PicturesFollow.class::isInstance);
+            scenario.world.invariants.removeIf(DesiredStateConsistent.class::isInstance);
         }
         scenario.begin(1 + scenario.world.random.nextInt(3));
         script.forEach(scenario.operator::run);
@@ -140,7 +140,7 @@ final class OperatorScenario {
     }
 
     private boolean busy(Instant since) {
-        return !world.weather.equals(Weather.FINE)
+        return !world.weather.equals(FaultRates.FINE)
                 || world.agents.values().stream().anyMatch(agent -> !agent.up())
                 || world.state
                         .stacks()

@@ -2,7 +2,7 @@ package io.stackctl.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.node.net.Strings;
+import io.stackctl.node.io.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -23,7 +23,7 @@ class PeriodicTest {
     private static final int REPLICAS = 2;
     private static final Duration SOON = Duration.ofMinutes(2);
 
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(7);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(7);
     private final World world = cluster.world();
     private final Requests requests = cluster.requests();
 

@@ -42,7 +42,7 @@ enum PlantedBug {
     FAILED_SLOT_KEEPS_ITS_PLACE {
         @Override
         Task seen(ClusterState state, Task task) {
-            return Twisted.with(
+            return AlteredRecords.with(
                     task,
                     task.version(),
                     task.born(),
@@ -52,7 +52,7 @@ enum PlantedBug {
 
         @Override
         ServiceSpec seen(ServiceSpec spec) {
-            return Twisted.with(
+            return AlteredRecords.with(
                     spec,
                     spec.update(),
                     spec.rollback(),
@@ -68,9 +68,9 @@ enum PlantedBug {
         Task seen(ClusterState state, Task task) {
             boolean waits = task.desired() == Desired.READY
                     && task.after().isEmpty()
-                    && Twisted.others(state, task).stream().anyMatch(Task::staying);
+                    && AlteredRecords.others(state, task).stream().anyMatch(Task::staying);
             return waits
-                    ? Twisted.with(
+                    ? AlteredRecords.with(
                             task,
                             task.version(),
                             task.born(),
@@ -89,7 +89,7 @@ enum PlantedBug {
                     && rolling.direction() == Progress.Direction.BACK
                     && task.born().compareTo(rolling.born()) < 0
                     && task.version().equals(service.get().version());
-            return kept ? Twisted.with(task, WRONG, task.born(), task.notBefore(), task.attempts()) : task;
+            return kept ? AlteredRecords.with(task, WRONG, task.born(), task.notBefore(), task.attempts()) : task;
         }
     },
     /** A task that fails in a rollout is replaced twice. */
@@ -101,7 +101,7 @@ enum PlantedBug {
                         && state.tasks().get(task.key()).isEmpty()
                         && task.attempts().total() > 0
                         && state.services().get(task.service()).orElseThrow().progress() instanceof Progress.Rolling) {
-                    changes.add(new Change.PutTask(Twisted.twin(task, new TaskId(ids.next()))));
+                    changes.add(new Change.PutTask(AlteredRecords.twin(task, new TaskId(ids.next()))));
                 }
             }
         }
@@ -110,7 +110,8 @@ enum PlantedBug {
     BORN_AT_THE_SAME_INSTANT {
         @Override
         Task seen(ClusterState state, Task task) {
-            return Twisted.with(task, task.version(), new Birth(Revision.ZERO, 0), task.notBefore(), task.attempts());
+            return AlteredRecords.with(
+                    task, task.version(), new Birth(Revision.ZERO, 0), task.notBefore(), task.attempts());
         }
     },
     /** A load balancer change counts as applied as soon as it is committed, whatever the nodes have reported. */
@@ -129,21 +130,22 @@ enum PlantedBug {
     RESTARTS_WITHOUT_A_CAP {
         @Override
         Task seen(ClusterState state, Task task) {
-            return Twisted.with(task, task.version(), task.born(), task.notBefore(), Attempts.NONE);
+            return AlteredRecords.with(task, task.version(), task.born(), task.notBefore(), Attempts.NONE);
         }
     },
     /** One slot more than the parallelism. */
     PARALLELISM_OFF_BY_ONE {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
-            return Twisted.with(spec, Twisted.oneMore(spec.update()), Twisted.oneMore(spec.rollback()), spec.pace());
+            return AlteredRecords.with(
+                    spec, AlteredRecords.oneMore(spec.update()), AlteredRecords.oneMore(spec.rollback()), spec.pace());
         }
     },
     /** Rebalancing moves all tasks at once. */
     BALANCE_WITHOUT_STEPS {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
-            return Twisted.with(spec, Twisted.parallel(spec.update(), 0), spec.rollback(), spec.pace());
+            return AlteredRecords.with(spec, AlteredRecords.parallel(spec.update(), 0), spec.rollback(), spec.pace());
         }
     },
     /** A task that must not run twice is replaced as soon as its node counts as down. */
@@ -151,7 +153,7 @@ enum PlantedBug {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
             var pace = new Pace(spec.pace().drain(), spec.pace().progressDeadline());
-            return Twisted.with(spec, spec.update(), spec.rollback(), pace);
+            return AlteredRecords.with(spec, spec.update(), spec.rollback(), pace);
         }
     },
     /** A new leader assumes that a node that has not contacted it yet has been silent for a long time. */
@@ -165,10 +167,10 @@ enum PlantedBug {
     MONITOR_CUT_SHORT {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
-            return Twisted.with(
+            return AlteredRecords.with(
                     spec,
-                    Twisted.pace(spec.update(), true, false),
-                    Twisted.pace(spec.rollback(), true, false),
+                    AlteredRecords.pace(spec.update(), true, false),
+                    AlteredRecords.pace(spec.rollback(), true, false),
                     spec.pace());
         }
     },
@@ -176,10 +178,10 @@ enum PlantedBug {
     DELAY_CUT_SHORT {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
-            return Twisted.with(
+            return AlteredRecords.with(
                     spec,
-                    Twisted.pace(spec.update(), false, true),
-                    Twisted.pace(spec.rollback(), false, true),
+                    AlteredRecords.pace(spec.update(), false, true),
+                    AlteredRecords.pace(spec.rollback(), false, true),
                     spec.pace());
         }
     },
@@ -187,8 +189,11 @@ enum PlantedBug {
     START_FIRST_STOPS_FIRST {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
-            return Twisted.with(
-                    spec, Twisted.stopFirst(spec.update()), Twisted.stopFirst(spec.rollback()), spec.pace());
+            return AlteredRecords.with(
+                    spec,
+                    AlteredRecords.stopFirst(spec.update()),
+                    AlteredRecords.stopFirst(spec.rollback()),
+                    spec.pace());
         }
     },
     /** A pause lasts only until the next tick looks for outdated slots. */
@@ -238,7 +243,8 @@ enum PlantedBug {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
             return spec.restart().condition() == Restart.Condition.NONE
-                    ? Twisted.with(spec, new Restart(Restart.Condition.ON_FAILURE, Duration.ZERO, 0, Duration.ZERO))
+                    ? AlteredRecords.with(
+                            spec, new Restart(Restart.Condition.ON_FAILURE, Duration.ZERO, 0, Duration.ZERO))
                     : spec;
         }
     },
@@ -246,7 +252,7 @@ enum PlantedBug {
     DEPENDENCIES_FORGOTTEN {
         @Override
         ServiceSpec seen(ServiceSpec spec) {
-            return Twisted.with(spec, spec.update(), spec.rollback(), spec.pace(), Optional.empty());
+            return AlteredRecords.with(spec, spec.update(), spec.rollback(), spec.pace(), Optional.empty());
         }
     },
     /** A stack rollback restores only the service that failed. */
@@ -306,7 +312,8 @@ enum PlantedBug {
     SLOTS_COUNTED_FROM_ONE {
         @Override
         StackStatus seen(StackStatus told) {
-            var services = told.services().stream().map(Twisted::firstSlots).toList();
+            var services =
+                    told.services().stream().map(AlteredRecords::firstSlots).toList();
             return new StackStatus(
                     told.revision(),
                     told.name(),
@@ -377,8 +384,8 @@ enum PlantedBug {
         if (change instanceof Change.PutService(var service)) {
             var real = state.services().get(service.id());
             boolean deceived = real.map(this::seen).map(Service::progress).equals(Optional.of(service.progress()));
-            return new Change.PutService(
-                    real.map(was -> Twisted.right(service, was, deceived)).orElse(service));
+            return new Change.PutService(real.map(was -> AlteredRecords.right(service, was, deceived))
+                    .orElse(service));
         }
         if (!(change instanceof Change.PutTask(var task))) {
             return change;
@@ -386,11 +393,13 @@ enum PlantedBug {
         var real = state.tasks().get(task.key());
         if (real.isPresent()) {
             var was = real.get();
-            return new Change.PutTask(Twisted.with(task, was.version(), was.born(), was.notBefore(), was.attempts()));
+            return new Change.PutTask(
+                    AlteredRecords.with(task, was.version(), was.born(), was.notBefore(), was.attempts()));
         }
         if (task.version().equals(WRONG)) {
             var version = state.services().get(task.service()).orElseThrow().version();
-            return new Change.PutTask(Twisted.with(task, version, task.born(), task.notBefore(), task.attempts()));
+            return new Change.PutTask(
+                    AlteredRecords.with(task, version, task.born(), task.notBefore(), task.attempts()));
         }
         return change;
     }

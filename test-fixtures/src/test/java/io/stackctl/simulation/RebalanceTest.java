@@ -20,7 +20,7 @@ class RebalanceTest {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final NodeId EMPTY = new NodeId("n0");
 
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(7);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(7);
     private final World world = cluster.world();
     private final Requests requests = cluster.requests();
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class RunOnceTest {
     private static final Duration LONG = Duration.ofMinutes(3);
 
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(3);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(3);
     private final World world = cluster.world();
 
     @BeforeEach

@@ -97,8 +97,8 @@ final class Scenario {
         requests.deployed();
         world.runUntil(world.now.plusSeconds(world.random.nextInt(30)));
         var end = world.now.plusSeconds(90);
-        new Storm(world, requests, specs, end).begin();
-        ByHand.begin(world, requests, specs, seed, end);
+        new FaultInjector(world, requests, specs, end).begin();
+        ManualOperations.begin(world, requests, specs, seed, end);
         if (Math.floorMod(seed, 5L) == 0) {
             Stalls.begin(world, end);
         }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests services with a cron schedule, here once a minute. */
 class ScheduleTest {
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(21);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(21);
     private final World world = cluster.world();
     private final Requests requests = cluster.requests();
 

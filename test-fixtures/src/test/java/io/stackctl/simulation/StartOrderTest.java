@@ -27,7 +27,7 @@ class StartOrderTest {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
     private static final Mode JOB = new Mode.ReplicatedJob(1, 1);
 
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(11);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(11);
     private final World world = cluster.world();
     private final Requests requests = cluster.requests();
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class StopTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 
-    private final CalmCluster cluster = CalmCluster.ofTwoNodes(5);
+    private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(5);
     private final World world = cluster.world();
     private final Requests requests = cluster.requests();
 

@@ -42,7 +42,7 @@ final class World {
     final List<Agent> gone = new ArrayList<>();
 
     final List<Invariant> invariants;
-    Weather weather = Weather.FINE;
+    FaultRates weather = FaultRates.FINE;
     Instant now = Instant.EPOCH;
     /** Starts at the newest format, so overlay networks span nodes. */
     ClusterState state =

@@ -16,7 +16,7 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.node.measure.DurationHistogram;
+import io.stackctl.node.metrics.DurationHistogram;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

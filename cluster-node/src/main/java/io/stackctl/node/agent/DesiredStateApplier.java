@@ -10,7 +10,7 @@ import io.stackctl.node.agent.thread.WakeSignal;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.node.measure.DurationHistogram;
+import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.view.NodePicture;
 import java.io.IOException;
 import java.time.Duration;

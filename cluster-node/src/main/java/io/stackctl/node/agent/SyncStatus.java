@@ -1,7 +1,7 @@
 package io.stackctl.node.agent;
 
+import io.stackctl.node.io.Strings;
 import io.stackctl.node.limits.AgentLimits;
-import io.stackctl.node.net.Strings;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -3,29 +3,29 @@ package io.stackctl.node.docker;
 import java.util.Comparator;
 
 /** A Docker Engine API version, such as 1.41. */
-record ApiVersion(int major, int minor) implements Comparable<ApiVersion> {
+public record ApiVersion(int major, int minor) implements Comparable<ApiVersion> {
     /** The API version of the oldest supported engine, 20.10. */
-    static final ApiVersion OLDEST = new ApiVersion(1, 41);
+    public static final ApiVersion OLDEST = new ApiVersion(1, 41);
 
     /** The version used unless a request needs a newer one. */
-    static final ApiVersion OURS = new ApiVersion(1, 44);
+    public static final ApiVersion OURS = new ApiVersion(1, 44);
 
     /** The first version that accepts all of a container's networks, with their MAC addresses, at creation. */
-    static final ApiVersion ALL_NETWORKS = new ApiVersion(1, 44);
+    public static final ApiVersion ALL_NETWORKS = new ApiVersion(1, 44);
 
     /** The first version that accepts an initial terminal size for exec. */
-    static final ApiVersion CONSOLE_SIZE = new ApiVersion(1, 42);
+    public static final ApiVersion CONSOLE_SIZE = new ApiVersion(1, 42);
 
     /** The first version that supports a health check's start interval. */
-    static final ApiVersion START_INTERVAL = new ApiVersion(1, 44);
+    public static final ApiVersion START_INTERVAL = new ApiVersion(1, 44);
 
     /** The first version that supports volume subpaths. */
-    static final ApiVersion VOLUME_SUBPATH = new ApiVersion(1, 45);
+    public static final ApiVersion VOLUME_SUBPATH = new ApiVersion(1, 45);
 
     private static final Comparator<ApiVersion> ORDER =
             Comparator.comparingInt(ApiVersion::major).thenComparingInt(ApiVersion::minor);
 
-    static ApiVersion parse(String text) throws RuntimeFailure {
+    public static ApiVersion parse(String text) throws RuntimeFailure {
         var parts = text.split("\\.", -1);
         try {
             return new ApiVersion(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
@@ -35,11 +35,11 @@ record ApiVersion(int major, int minor) implements Comparable<ApiVersion> {
         }
     }
 
-    ApiVersion orOlder(ApiVersion other) {
+    public ApiVersion orOlder(ApiVersion other) {
         return compareTo(other) <= 0 ? this : other;
     }
 
-    ApiVersion orNewer(ApiVersion other) {
+    public ApiVersion orNewer(ApiVersion other) {
         return compareTo(other) >= 0 ? this : other;
     }
 

@@ -46,7 +46,7 @@ public record ContainerDefinition(
         return new ContainerDefinition(name, task, spec, more, environment, hostname, mounts, files, networking);
     }
 
-    ContainerDefinition with(Networking other) {
+    public ContainerDefinition with(Networking other) {
         return new ContainerDefinition(name, task, spec, labels, environment, hostname, mounts, files, other);
     }
 

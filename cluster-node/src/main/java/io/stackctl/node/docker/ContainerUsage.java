@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
  * @param limit the memory limit, or the host's memory if the container has no limit
  */
 public record ContainerUsage(Duration processor, long memory, long limit) {
-    static ContainerUsage of(JsonNode stats) {
+    public static ContainerUsage of(JsonNode stats) {
         var memory = stats.path("memory_stats");
         var parts = memory.path("stats");
         // The second key is used by cgroup v2.

@@ -31,22 +31,22 @@ public final class EngineLimits {
     public static final int ERROR_BYTES = 64 * 1024;
 
     /** The maximum length of a response that is edited for a client, enough for about 4,000 containers. */
-    static final int EDITED_CHARS = 8 << 20;
+    public static final int EDITED_CHARS = 8 << 20;
 
     /** The read size for a command's output, in bytes. */
-    static final int STREAM_BYTES = 32 << 10;
+    public static final int STREAM_BYTES = 32 << 10;
 
     /** The maximum size of the response headers, in bytes. */
-    static final int HEAD_BYTES = 16 << 10;
+    public static final int HEAD_BYTES = 16 << 10;
 
     /** How long to wait for the exit code of a command that has closed its output. */
-    static final Duration EXIT_CODE = Duration.ofSeconds(10);
+    public static final Duration EXIT_CODE = Duration.ofSeconds(10);
 
     /** The poll interval for the exit code. */
-    static final Duration EXIT_CODE_LOOK = Duration.ofMillis(20);
+    public static final Duration EXIT_CODE_LOOK = Duration.ofMillis(20);
 
     /** The maximum number of symbolic links followed in a container. */
-    static final int LINKS = 16;
+    public static final int LINKS = 16;
 
     /** The timeout for the engine's {@code /info} call, after which the node reports that it has no engine. */
     public static final Duration DESCRIBE = Duration.ofSeconds(10);

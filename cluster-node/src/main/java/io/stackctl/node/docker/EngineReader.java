@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /** Parses the engine's {@code /info} response. */
-final class EngineReader {
+public final class EngineReader {
     private EngineReader() {}
 
-    static EngineDescription read(JsonNode info, ApiVersion version, List<String> sharedVolumes) {
+    public static EngineDescription read(JsonNode info, ApiVersion version, List<String> sharedVolumes) {
         var engine = new Node.Engine(
                 info.path("ServerVersion").asString(""),
                 version.toString(),
@@ -37,7 +37,7 @@ final class EngineReader {
      * Returns whether the engine lists this security option, as in {@code ["name=seccomp,profile=default",
      * "name=selinux"]}.
      */
-    static boolean confinedBy(JsonNode info, String way) {
+    public static boolean confinedBy(JsonNode info, String way) {
         for (var option : info.path("SecurityOptions")) {
             if (List.of(option.asString("").split(",", -1)).contains("name=" + way)) {
                 return true;

@@ -33,7 +33,7 @@ public record FileOwners(Range users, Range groups) {
      * @param users the lines of {@code /etc/subuid}, as {@code name:first:count}; {@code groups} are those of {@code
      *     /etc/subgid}
      */
-    static FileOwners read(JsonNode info, List<String> users, List<String> groups) throws RuntimeFailure {
+    public static FileOwners read(JsonNode info, List<String> users, List<String> groups) throws RuntimeFailure {
         if (!EngineReader.confinedBy(info, "userns")) {
             return SAME;
         }

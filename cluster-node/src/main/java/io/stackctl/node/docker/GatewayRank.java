@@ -20,14 +20,14 @@ public record GatewayRank(boolean internal, boolean ipv6, String name) implement
     }
 
     /** The name that the network gets in the engine, unless another network has it. */
-    static String wantedName(NetworkAssignment network) {
+    public static String wantedName(NetworkAssignment network) {
         return network.range().isPresent()
                 ? network.spec().name()
                 : network.id().value();
     }
 
     /** {@code network} is the engine's JSON for the network. */
-    static GatewayRank read(JsonNode network) {
+    public static GatewayRank read(JsonNode network) {
         return new GatewayRank(
                 network.path("Internal").asBoolean(false),
                 network.path("EnableIPv6").asBoolean(false),

@@ -46,7 +46,7 @@ public final class Labels {
         return labels;
     }
 
-    static SortedMap<String, String> of(NetworkAssignment network, Owner owner) {
+    public static SortedMap<String, String> of(NetworkAssignment network, Owner owner) {
         var labels = new TreeMap<>(network.spec().labels());
         labels.putAll(of(owner));
         labels.put(NETWORK, network.id().value());
@@ -54,7 +54,7 @@ public final class Labels {
     }
 
     /** Adds the owner's labels to the filters of a list request. */
-    static String filter(ObjectNode filters, Owner owner) {
+    public static String filter(ObjectNode filters, Owner owner) {
         filters.putArray("label")
                 .add(CLUSTER + "=" + owner.cluster().value())
                 .add(NODE + "=" + owner.node().value());

@@ -15,7 +15,7 @@ public record LocalImage(String id, List<String> digests) {
         digests = List.copyOf(digests);
     }
 
-    static LocalImage read(JsonNode json) {
+    public static LocalImage read(JsonNode json) {
         var digests = new ArrayList<String>();
         for (var name : json.path("RepoDigests")) {
             digests.add(name.asString("").substring(name.asString("").indexOf('@') + 1));

@@ -24,7 +24,7 @@ public record RegistryImage(String digest, List<Platform> platforms) {
     }
 
     /** Parses the engine's response, which has the same form for a single image and a manifest list. */
-    static RegistryImage read(String digest, JsonNode platforms) {
+    public static RegistryImage read(String digest, JsonNode platforms) {
         var found = new LinkedHashSet<Platform>();
         for (var platform : platforms) {
             var system = platform.path("os").asString("").toLowerCase(Locale.ROOT);

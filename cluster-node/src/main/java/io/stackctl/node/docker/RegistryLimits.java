@@ -8,13 +8,13 @@ public final class RegistryLimits {
     public static final Duration ANSWER = Duration.ofSeconds(5);
 
     /** The maximum length of a registry's error message, in characters. */
-    static final int WORDS = 240;
+    public static final int WORDS = 240;
 
     /** The minimum time between lookups of an image that the node already has. Registries limit request rates. */
-    static final Duration FRESH = Duration.ofMinutes(1);
+    public static final Duration FRESH = Duration.ofMinutes(1);
 
     /** The number of images whose last lookup time a node remembers. */
-    static final int REMEMBERED = 256;
+    public static final int REMEMBERED = 256;
 
     /** The maximum length of encoded credentials. Tokens of the large cloud providers have a few thousand characters. */
     static final int LOGIN_LENGTH = 32 * 1024;

@@ -19,7 +19,7 @@ public record ResolverDefaults(List<String> search, List<String> options) {
     /**
      * Parses resolv.conf as the C library does: the last search or domain line wins, and all options lines accumulate.
      */
-    static ResolverDefaults read(Path file) {
+    public static ResolverDefaults read(Path file) {
         List<String> lines;
         try {
             lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);

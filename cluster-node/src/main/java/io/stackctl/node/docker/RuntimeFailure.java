@@ -24,7 +24,7 @@ public final class RuntimeFailure extends Exception {
         CONFLICT,
         /** The request is invalid or forbidden, so a retry would fail too. */
         REFUSED,
-        /** The registry credentials are missing or were rejected; see {@link RegistryAccess}. */
+        /** The registry credentials are missing or were rejected; see {@code RegistryAccess}. */
         LOGIN,
         /** The engine failed while handling the request. */
         BROKEN
@@ -69,7 +69,7 @@ public final class RuntimeFailure extends Exception {
     }
 
     /** Whether the call timed out, in which case the engine may otherwise be healthy. */
-    boolean late() {
+    public boolean late() {
         return getCause() instanceof IOException lost && lost.getCause() instanceof TimeoutException;
     }
 

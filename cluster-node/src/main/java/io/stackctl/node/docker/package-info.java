@@ -1,7 +1,6 @@
 /**
- * The agent's client for the node's Docker Engine. {@link io.stackctl.node.docker.ContainerRuntime} is the interface
- * and {@link io.stackctl.node.docker.DockerRuntime} the implementation. This package knows tasks and specs, but not
- * managers or sessions.
+ * What the daemon needs from the node's Docker Engine: {@link io.stackctl.node.docker.ContainerRuntime} and the values
+ * that it exchanges. The subpackages implement it. They know tasks and specs, but not managers or sessions.
  */
 @NullMarked
 package io.stackctl.node.docker;

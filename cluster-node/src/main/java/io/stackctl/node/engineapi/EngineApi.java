@@ -1,7 +1,7 @@
 package io.stackctl.node.engineapi;
 
 import io.grpc.ManagedChannel;
-import io.stackctl.node.docker.LocalEngine;
+import io.stackctl.node.docker.engine.LocalEngine;
 import io.stackctl.node.engineapi.calls.ControlChanges;
 import io.stackctl.node.engineapi.calls.ControlCluster;
 import io.stackctl.node.engineapi.calls.ControlLogs;
@@ -11,7 +11,7 @@ import io.stackctl.node.engineapi.http.ApiServer;
 import io.stackctl.node.engineapi.http.EngineAddress;
 import io.stackctl.node.engineapi.http.RemoteApiPort;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints;
-import io.stackctl.node.net.EventLoops;
+import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.trust.DockerApiGate;
 import java.io.IOException;
 import java.net.InetSocketAddress;

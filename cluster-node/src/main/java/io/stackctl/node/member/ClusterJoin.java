@@ -5,7 +5,7 @@ import static io.stackctl.node.member.ClusterInit.invalid;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.Ids;
-import io.stackctl.node.net.EventLoops;
+import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.CertificateFiles;
 import io.stackctl.node.trust.JoinClient;

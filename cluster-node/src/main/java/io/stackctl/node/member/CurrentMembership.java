@@ -6,7 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.agent.LockedLeases;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
-import io.stackctl.node.net.EventLoops;
+import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.store.DataKeys;
 import io.stackctl.node.store.FatalExit;
 import io.stackctl.node.store.StoreException;

@@ -1,13 +1,13 @@
 package io.stackctl.node.member;
 
+import io.stackctl.node.dataplane.rules.Firewall;
+import io.stackctl.node.dataplane.tunnel.Tunnels;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.docker.SocketMount;
-import io.stackctl.node.rules.Firewall;
+import io.stackctl.node.docker.mount.SocketMount;
 import io.stackctl.node.store.StoreException;
-import io.stackctl.node.tunnel.Tunnels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

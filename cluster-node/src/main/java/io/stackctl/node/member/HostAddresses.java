@@ -1,7 +1,7 @@
 package io.stackctl.node.member;
 
+import io.stackctl.node.dataplane.tunnel.Underlay;
 import io.stackctl.node.trust.PeerAddress;
-import io.stackctl.node.tunnel.Underlay;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

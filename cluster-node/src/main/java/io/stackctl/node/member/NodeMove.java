@@ -1,8 +1,8 @@
 package io.stackctl.node.member;
 
 import io.grpc.StatusException;
-import io.stackctl.node.network.ClientPathFile;
-import io.stackctl.node.rules.ClientPath;
+import io.stackctl.node.dataplane.ClientPathFile;
+import io.stackctl.node.dataplane.rules.ClientPath;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.wire.proto.MoveNodeRequest;

@@ -1,6 +1,6 @@
 package io.stackctl.node.member;
 
-import io.stackctl.node.net.EventLoops;
+import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.trust.CertificateKeeper;
 import io.stackctl.node.trust.Dialer;
 import io.stackctl.node.trust.NodeCertificate;

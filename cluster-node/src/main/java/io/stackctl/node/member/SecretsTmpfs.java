@@ -1,6 +1,6 @@
 package io.stackctl.node.member;
 
-import io.stackctl.node.docker.TmpfsMount;
+import io.stackctl.node.docker.mount.TmpfsMount;
 import io.stackctl.node.store.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

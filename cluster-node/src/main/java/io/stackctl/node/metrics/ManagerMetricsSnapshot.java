@@ -3,7 +3,6 @@ package io.stackctl.node.metrics;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Quarantine;
 import io.stackctl.node.control.containment.Activity;
-import io.stackctl.node.measure.DurationHistogram;
 import java.util.List;
 import java.util.Map;
 

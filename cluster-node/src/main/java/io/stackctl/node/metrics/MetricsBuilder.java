@@ -10,7 +10,6 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPoin
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import io.stackctl.node.measure.DurationHistogram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.stackctl.node.metrics;
 
-import io.stackctl.node.measure.DurationHistogram;
-
 /**
  * A snapshot of a node's metrics.
  *

@@ -5,8 +5,8 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.node.net.EventLoops;
 import io.stackctl.wire.MetadataLimit;
 import java.util.concurrent.TimeUnit;
 

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.stackctl.node.net.EventLoops;
+import io.stackctl.node.io.EventLoops;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.proto.CertificateAuthorityGrpc;
 import io.stackctl.wire.proto.GetRootCertificateRequest;

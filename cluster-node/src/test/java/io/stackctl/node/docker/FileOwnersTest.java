@@ -3,6 +3,7 @@ package io.stackctl.node.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.node.docker.http.EngineHttp;
 import io.stackctl.spec.FileReference;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.AssignedFile.ContentKey;

@@ -5,7 +5,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.Await;
-import io.stackctl.node.net.EventLoops;
+import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.CertificateFiles;
 import io.stackctl.node.trust.CertificateKeeper;

@@ -15,7 +15,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.Await;
-import io.stackctl.node.net.EventLoops;
+import io.stackctl.node.io.EventLoops;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
 import io.stackctl.wire.proto.AgentsGrpc;
@@ -118,11 +118,11 @@ class NodePortTest {
                 credentials(authority, MANAGER, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE),
                 () -> state,
                 Instant::now);
-        port.serve(new AnsweringServices.Root(), Access.ANYONE);
-        port.serve(new AnsweringServices.Renewals(), Access.MEMBER);
-        port.serve(new AnsweringServices.Sessions(), Access.MEMBER);
-        port.serve(new AnsweringServices.Nodes(), Access.OPERATOR);
-        port.serve(new AnsweringServices.Peers(), Access.PEER);
+        port.serve(new StubServices.Root(), Access.ANYONE);
+        port.serve(new StubServices.Renewals(), Access.MEMBER);
+        port.serve(new StubServices.Sessions(), Access.MEMBER);
+        port.serve(new StubServices.Nodes(), Access.OPERATOR);
+        port.serve(new StubServices.Peers(), Access.PEER);
     }
 
     @AfterAll

@@ -8,17 +8,17 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.Await;
-import io.stackctl.fixtures.FolderMount;
-import io.stackctl.fixtures.engine.Commands;
+import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.fixtures.node.FakeMemoryMount;
 import io.stackctl.node.agent.lease.Leases;
 import io.stackctl.node.agent.task.NetworkJoiner;
 import io.stackctl.node.agent.task.PortProbe;
 import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.TaskSockets;
-import io.stackctl.node.docker.DockerRuntime;
-import io.stackctl.node.docker.SecretFiles;
+import io.stackctl.node.docker.engine.DockerRuntime;
+import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
 import java.io.IOException;
 import java.net.URI;
@@ -67,11 +67,11 @@ class DockerCommandsTest {
     }
 
     DockerCommandsTest(@TempDir Path directory) throws IOException {
-        runtime = new DockerRuntime(URI.create(engine.host()), Bench.OWNER);
-        var files = SecretFiles.at(directory.resolve("secrets"), new FolderMount());
+        runtime = new DockerRuntime(URI.create(engine.host()), WorkerFixture.OWNER);
+        var files = SecretFiles.at(directory.resolve("secrets"), new FakeMemoryMount());
         var leases = new Leases(clock, directory.resolve("lease"));
         worker = Worker.on(
-                Bench.OWNER,
+                WorkerFixture.OWNER,
                 runtime,
                 files,
                 NetworkJoiner.NONE,
@@ -219,7 +219,7 @@ class DockerCommandsTest {
     }
 
     private void assign(AssignmentBuilder... tasks) {
-        var builder = Bench.picture(++revision).network(NETWORK, "10.117.9.0/24");
+        var builder = WorkerFixture.picture(++revision).network(NETWORK, "10.117.9.0/24");
         for (var task : tasks) {
             builder = builder.with(task);
         }
@@ -236,7 +236,7 @@ class DockerCommandsTest {
         return Await.value(
                 task + " is " + phase,
                 LIMIT,
-                () -> Optional.ofNullable(reporter.statuses().get(Bench.key(task)))
+                () -> Optional.ofNullable(reporter.statuses().get(WorkerFixture.key(task)))
                         .filter(status -> status.phase() == phase));
     }
 

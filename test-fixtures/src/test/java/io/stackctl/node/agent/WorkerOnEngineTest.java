@@ -15,7 +15,7 @@ import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.fixtures.AssignmentBuilder;
 import io.stackctl.fixtures.Await;
-import io.stackctl.fixtures.PictureBuilder;
+import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
@@ -26,11 +26,11 @@ import io.stackctl.node.agent.task.Reporter;
 import io.stackctl.node.agent.task.TaskSockets;
 import io.stackctl.node.docker.ContainerRuntime.LogFrame;
 import io.stackctl.node.docker.ContainerRuntime.LogQuery;
-import io.stackctl.node.docker.DockerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.docker.SecretFiles;
-import io.stackctl.node.docker.TmpfsMount;
+import io.stackctl.node.docker.engine.DockerRuntime;
+import io.stackctl.node.docker.mount.SecretFiles;
+import io.stackctl.node.docker.mount.TmpfsMount;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.FileReference;
 import io.stackctl.view.AssignedFile.ContentKey;
@@ -208,7 +208,7 @@ class WorkerOnEngineTest {
 
     @Test
     void aSecretIsReadAtItsTargetAndIsNowhereElse() throws IOException {
-        var canary = Canary.random();
+        var canary = SecretCanary.random();
         follow(
                 picture(1)
                         .network("front", "10.117.1.0/24")
@@ -366,15 +366,15 @@ class WorkerOnEngineTest {
         return Exec.run(engine.client(), status.container().orElseThrow(), script);
     }
 
-    private static PictureBuilder picture(long revision) {
-        return PictureBuilder.picture(NODE, revision);
+    private static NodeStateBuilder picture(long revision) {
+        return NodeStateBuilder.picture(NODE, revision);
     }
 
-    private void follow(PictureBuilder picture) {
+    private void follow(NodeStateBuilder picture) {
         follow(picture, Map.of());
     }
 
-    private void follow(PictureBuilder picture, Map<ContentKey, Bytes> contents) {
+    private void follow(NodeStateBuilder picture, Map<ContentKey, Bytes> contents) {
         worker.follow(picture.build(), contents, true);
     }
 

@@ -29,11 +29,11 @@ final class StackLockTest {
     private static final List<String> DEMO = List.of("demo");
 
     private final List<ClusterClient> clients = new CopyOnWriteArrayList<>();
-    private ControlWorld world;
+    private ControlPlaneFixture world;
 
     @BeforeEach
     void start() throws Exception {
-        world = new ControlWorld();
+        world = new ControlPlaneFixture();
     }
 
     @AfterEach
@@ -48,7 +48,7 @@ final class StackLockTest {
         CompletableFuture<StackLock> second;
         try (var _ = lock(client(), "ann")) {
             second = inBackground(client(), "bob", heard);
-            Await.until("the lock holder is reported", ControlWorld.LIMIT, () -> !heard.isEmpty());
+            Await.until("the lock holder is reported", ControlPlaneFixture.LIMIT, () -> !heard.isEmpty());
             assertThat(heard.getFirst().toString()).contains("stack demo is locked by ann (deploy) since ");
             assertThat(second).isNotDone();
         }
@@ -112,10 +112,10 @@ final class StackLockTest {
         var ann = client();
         try (var lock = lock(ann, "ann")) {
             world.changeLeader();
-            Await.until("the lock", ControlWorld.LIMIT, this::isLocked);
+            Await.until("the lock", ControlPlaneFixture.LIMIT, this::isLocked);
             assertThat(ann.removeStacks(DEMO, lock).notFound()).containsExactly("demo");
         }
-        Await.until("the lock is released", ControlWorld.LIMIT, () -> !isLocked());
+        Await.until("the lock is released", ControlPlaneFixture.LIMIT, () -> !isLocked());
     }
 
     private boolean isLocked() {
@@ -146,14 +146,14 @@ final class StackLockTest {
     }
 
     private static StackLock lock(ClusterClient client, String who) throws Exception {
-        return client.lock(DEMO, who, "deploy", ControlWorld.LIMIT, _ -> {});
+        return client.lock(DEMO, who, "deploy", ControlPlaneFixture.LIMIT, _ -> {});
     }
 
     private static CompletableFuture<StackLock> inBackground(ClusterClient client, String who, List<LockHolder> heard) {
         var result = new CompletableFuture<StackLock>();
         Thread.ofVirtual().start(() -> {
             try {
-                result.complete(client.lock(DEMO, who, "deploy", ControlWorld.LIMIT, heard::add));
+                result.complete(client.lock(DEMO, who, "deploy", ControlPlaneFixture.LIMIT, heard::add));
             } catch (ClusterException | InterruptedException e) {
                 result.completeExceptionally(e);
             }

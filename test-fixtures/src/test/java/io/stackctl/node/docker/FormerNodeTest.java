@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.dockerjava.api.model.HostConfig;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.fixtures.PictureBuilder;
+import io.stackctl.fixtures.NodeStateBuilder;
 import io.stackctl.fixtures.engine.EngineOptions;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.node.docker.engine.DockerRuntime;
 import io.stackctl.view.NetworkAssignment;
 import java.net.URI;
 import org.junit.jupiter.api.Tag;
@@ -49,7 +50,7 @@ class FormerNodeTest {
     }
 
     private static NetworkAssignment front(String subnet) {
-        var picture = PictureBuilder.picture(NOW, 1).network("front", subnet).build();
+        var picture = NodeStateBuilder.picture(NOW, 1).network("front", subnet).build();
         return picture.networks().firstEntry().getValue();
     }
 }

@@ -9,6 +9,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.fixtures.engine.TestEngine;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.fixtures.engine.TestRegistry;
+import io.stackctl.node.docker.engine.DockerRuntime;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

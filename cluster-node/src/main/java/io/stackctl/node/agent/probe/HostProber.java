@@ -1,6 +1,6 @@
 package io.stackctl.node.agent.probe;
 
-import io.stackctl.node.rules.FirewallFaults;
+import io.stackctl.node.dataplane.rules.FirewallFaults;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.PortCodec;

@@ -3,7 +3,7 @@ package io.stackctl.node.agent.task;
 import io.stackctl.node.docker.ContainerDefinition;
 import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.docker.SocketMount;
+import io.stackctl.node.docker.mount.SocketMount;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.MountSpec;

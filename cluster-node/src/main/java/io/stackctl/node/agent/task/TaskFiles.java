@@ -3,7 +3,7 @@ package io.stackctl.node.agent.task;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
-import io.stackctl.node.docker.SecretFiles;
+import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.template.TemplateException;

@@ -3,7 +3,7 @@ package io.stackctl.node.agent.task;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Status;
-import io.stackctl.node.net.Strings;
+import io.stackctl.node.io.Strings;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.stackctl.node.control.api;
 
 import io.stackctl.node.control.api.ImageDigests.Registry;
-import io.stackctl.node.docker.RegistryAccess;
 import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.image.RegistryAccess;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.ServiceSpec;
 import java.util.Collection;

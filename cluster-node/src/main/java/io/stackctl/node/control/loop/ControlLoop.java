@@ -3,7 +3,7 @@ package io.stackctl.node.control.loop;
 import io.stackctl.cluster.Ids;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.limits.Limits;
-import io.stackctl.node.measure.DurationHistogram;
+import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.node.store.Store;
 import java.time.Duration;
 import java.time.Instant;

@@ -11,7 +11,7 @@ import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.Culprits;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.limits.NodeLimits;
-import io.stackctl.node.measure.DurationHistogram;
+import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.node.store.ProposalOutcome;
 import io.stackctl.node.store.Store;
 import io.stackctl.reconcile.NodeLag;

@@ -6,7 +6,7 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
-import io.stackctl.node.net.Strings;
+import io.stackctl.node.io.Strings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

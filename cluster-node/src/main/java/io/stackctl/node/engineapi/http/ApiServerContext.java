@@ -1,7 +1,7 @@
 package io.stackctl.node.engineapi.http;
 
-import io.stackctl.node.ingress.BufferBudget;
-import io.stackctl.node.net.EventLoops;
+import io.stackctl.node.dataplane.ingress.BufferBudget;
+import io.stackctl.node.io.EventLoops;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,8 +8,8 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpServerCodec;
-import io.stackctl.node.ingress.BufferBudget;
-import io.stackctl.node.ingress.RelayEnd;
+import io.stackctl.node.dataplane.ingress.BufferBudget;
+import io.stackctl.node.dataplane.ingress.RelayEnd;
 
 /** Joins two hijacked connections. Raw bytes flow in both directions, and each direction can close independently. */
 final class Tunnel {

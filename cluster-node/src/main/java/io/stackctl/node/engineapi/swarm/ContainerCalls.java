@@ -1,8 +1,8 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.Network;
-import io.stackctl.node.docker.BackingNetwork;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.network.BackingNetwork;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;

@@ -1,7 +1,7 @@
 package io.stackctl.node.engineapi.swarm;
 
-import io.stackctl.node.docker.LocalEngine;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.engine.LocalEngine;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;

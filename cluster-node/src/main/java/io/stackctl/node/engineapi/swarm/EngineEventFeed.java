@@ -1,8 +1,8 @@
 package io.stackctl.node.engineapi.swarm;
 
-import io.stackctl.node.docker.LocalEngine;
-import io.stackctl.node.docker.LocalEvents;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.engine.LocalEngine;
+import io.stackctl.node.docker.engine.LocalEvents;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.node.docker.LocalEngine;
+import io.stackctl.node.docker.engine.LocalEngine;
 import io.stackctl.node.engineapi.http.ApiPath;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;

@@ -2,9 +2,9 @@ package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
-import io.stackctl.node.docker.BackingNetwork;
-import io.stackctl.node.docker.LocalEngine;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.engine.LocalEngine;
+import io.stackctl.node.docker.network.BackingNetwork;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

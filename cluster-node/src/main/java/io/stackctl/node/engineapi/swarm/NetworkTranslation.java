@@ -1,9 +1,9 @@
 package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.NetworkId;
-import io.stackctl.node.docker.BackingNetwork;
-import io.stackctl.node.docker.LocalEngine;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.engine.LocalEngine;
+import io.stackctl.node.docker.network.BackingNetwork;
 import io.stackctl.spec.NetworkSpec;
 import java.util.ArrayList;
 import java.util.HashMap;

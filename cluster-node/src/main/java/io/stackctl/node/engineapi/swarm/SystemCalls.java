@@ -2,8 +2,8 @@ package io.stackctl.node.engineapi.swarm;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.inspect.Fields;
-import io.stackctl.node.docker.LocalEngine;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.engine.LocalEngine;
 import io.stackctl.node.engineapi.http.ApiRequest;
 import io.stackctl.node.engineapi.http.ApiResponse;
 import io.stackctl.node.engineapi.swarm.SwarmEndpoints.Call;

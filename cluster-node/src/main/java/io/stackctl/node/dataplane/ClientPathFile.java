@@ -1,0 +1,52 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.node.dataplane.rules.ClientPath;
+import io.stackctl.node.dataplane.rules.IncomingFilter;
+import io.stackctl.node.store.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Persists how this node routes clients to published ports. The mode is chosen once, based on whether the host filters
+ * incoming traffic, and only the operator changes it afterwards. Otherwise an upgrade could open ports that a firewall
+ * blocks, and enabling a firewall could close all of them.
+ */
+public final class ClientPathFile {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientPathFile.class);
+
+    private final Path file;
+    private Optional<ClientPath> known = Optional.empty();
+
+    public ClientPathFile(Path file) {
+        this.file = file;
+    }
+
+    /** Returns the stored mode, choosing and storing one if there is none yet. */
+    public synchronized ClientPath get() throws IOException {
+        if (known.isEmpty()) {
+            known = Files.exists(file) ? ClientPath.parse(Files.readString(file).strip()) : Optional.empty();
+        }
+        if (known.isEmpty()) {
+            var filter = IncomingFilter.find().ipv4();
+            var path = filter.isPresent() ? ClientPath.PROXY : ClientPath.NFTABLES;
+            LOG.info(
+                    "routing published ports with {} ({}); change this with swarm update --published-ports",
+                    path.text(),
+                    filter.map(where -> "this host filters incoming traffic: " + where)
+                            .orElse("this host does not filter incoming traffic"));
+            set(path);
+        }
+        return known.orElseThrow();
+    }
+
+    public synchronized void set(ClientPath path) throws IOException {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        DurableFiles.replace(file, (path.text() + System.lineSeparator()).getBytes(StandardCharsets.UTF_8));
+        known = Optional.of(path);
+    }
+}

@@ -1,0 +1,133 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.Vxlan;
+import io.stackctl.node.dataplane.ingress.PublishedPort;
+import io.stackctl.node.dataplane.rules.BridgeRules;
+import io.stackctl.node.dataplane.rules.Forwarding;
+import io.stackctl.node.dataplane.rules.GuestNetwork;
+import io.stackctl.node.dataplane.rules.Ipv6Bridge;
+import io.stackctl.node.dataplane.rules.Ipv6Port;
+import io.stackctl.node.dataplane.rules.Ipv6Rules;
+import io.stackctl.node.dataplane.rules.NodeRules;
+import io.stackctl.node.dataplane.rules.OverlayPaths;
+import io.stackctl.node.dataplane.rules.PortRules;
+import io.stackctl.node.docker.network.Bridge;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
+import io.stackctl.spec.Ipv6Subnet;
+import io.stackctl.view.NetworkAssignment;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.Transit;
+import io.stackctl.view.Tunnel;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Derives the node's firewall rules from the desired node state. */
+final class FirewallRuleBuilder {
+    private final NodePicture cluster;
+    private final StartingRoutes starting;
+
+    /** {@code hosts} is the index for that state. */
+    FirewallRuleBuilder(NodePicture cluster, HostIndex hosts) {
+        this.cluster = cluster;
+        this.starting = new StartingRoutes(cluster, hosts);
+    }
+
+    /**
+     * @param guests the engine's networks on this host
+     * @param resolver the port on which the node's resolver listens
+     * @param forwarding what the engine's firewall allows
+     */
+    NodeRules with(SortedSet<GuestNetwork> guests, int resolver, List<PortRules> ports, Forwarding forwarding) {
+        return new NodeRules(
+                cluster.transit().map(this::ways),
+                guests,
+                cluster.networks().values().stream().map(this::bridge).toList(),
+                resolver,
+                ports,
+                Immutable.sorted(cluster.tasks().values().stream()
+                        .flatMap(task -> task.addresses().stream())
+                        .map(given -> given.address())
+                        .toList()),
+                forwarding == Forwarding.MARKED);
+    }
+
+    /** Returns the rules for networks with IPv6 addresses. {@code held} lists the ports that the daemon has bound. */
+    Ipv6Rules ipv6(SortedSet<GuestNetwork> guests, List<Ipv6Port> ports, Collection<PublishedPort> held) {
+        var addresses = new Ipv6Addresses(cluster);
+        // Networks must be isolated even when DNS does not return these addresses.
+        var bridges = cluster.networks().values().stream()
+                .flatMap(network -> network.ipv6().stream()
+                        .map(subnet -> new Ipv6Bridge(
+                                Bridge.name(network.id()),
+                                subnet,
+                                network.spec().internal(),
+                                services(addresses, network.id(), subnet),
+                                starting.on(network.id(), addresses))))
+                .toList();
+        return bridges.isEmpty()
+                ? Ipv6Rules.NONE
+                : new Ipv6Rules(
+                        bridges,
+                        Immutable.sorted(
+                                guests.stream().map(GuestNetwork::device).toList()),
+                        ports,
+                        Immutable.sorted(cluster.tasks().values().stream()
+                                .flatMap(task -> task.addresses().stream())
+                                .flatMap(given ->
+                                        addresses
+                                                .subnet(given.network())
+                                                .map(subnet -> subnet.beside(given.address()))
+                                                .stream())
+                                .toList()),
+                        Immutable.sorted(held.stream()
+                                .map(port -> port.protocol() + " . " + port.port())
+                                .toList()));
+    }
+
+    private SortedMap<Ipv6Address, List<Ipv6Address>> services(
+            Ipv6Addresses addresses, NetworkId network, Ipv6Subnet subnet) {
+        if (addresses.subnet(network).isEmpty()) {
+            return Immutable.emptyMap();
+        }
+        var services = new TreeMap<Ipv6Address, List<Ipv6Address>>();
+        cluster.services()
+                .getOrDefault(network, Table.empty())
+                .forEach((service, tasks) -> services.put(
+                        subnet.beside(service),
+                        addresses.reached(network, tasks).stream()
+                                .map(subnet::beside)
+                                .toList()));
+        return services;
+    }
+
+    /** Packets are not accepted from a node whose source address cannot be parsed. */
+    private OverlayPaths ways(Transit transit) {
+        var nodes = new TreeMap<Ipv4Address, Ipv4Address>();
+        transit.nodes()
+                .forEach(
+                        (node, address) -> Ipv4Address.parse(address).ifPresent(underlay -> nodes.put(node, underlay)));
+        var encrypted = new TreeSet<Integer>();
+        for (var network : cluster.networks().values()) {
+            network.tunnel().map(Tunnel::vxlan).filter(Vxlan::encrypted).ifPresent(vxlan -> encrypted.add(vxlan.id()));
+        }
+        return new OverlayPaths(transit.port(), transit.own(), nodes, transit.wireguardPort(), encrypted);
+    }
+
+    private BridgeRules bridge(NetworkAssignment network) {
+        return new BridgeRules(
+                Bridge.name(network.id()),
+                network.gateway(),
+                network.spec().internal(),
+                network.range(),
+                cluster.services().getOrDefault(network.id(), Table.empty()),
+                starting.on(network.id()));
+    }
+}

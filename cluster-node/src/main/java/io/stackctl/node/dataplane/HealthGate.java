@@ -1,0 +1,86 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.view.DnsHost;
+import io.stackctl.view.TaskAssignment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Decides which tasks of one network a client gets from DNS: healthy ones, and also unhealthy ones of its own service or stack. */
+final class HealthGate {
+    private static final String TASKS = "tasks.";
+
+    private final Optional<String> network;
+    private final HostIndex.OfNetwork hosts;
+    private final Optional<TaskAssignment> client;
+
+    /** {@code network} is the network's name. {@code client} is empty for a container that is not a task. */
+    HealthGate(Optional<String> network, HostIndex.OfNetwork hosts, Optional<TaskAssignment> client) {
+        this.network = network;
+        this.hosts = hosts;
+        this.client = client;
+    }
+
+    /** Returns the addresses for a service name, given the addresses {@code listed} for it in the zone. */
+    List<Ipv4Address> service(String name, List<Ipv4Address> listed) {
+        var addresses = new TreeSet<>(listed);
+        // Virtual IPs are not hosts, and older managers send none.
+        addresses.removeIf(address ->
+                hosts.all().get(address).filter(host -> !admits(host)).isPresent());
+        client.filter(task -> listsOwnTasks(task, name)).ifPresent(task -> addOwnStarting(task, addresses));
+        return List.copyOf(addresses);
+    }
+
+    private boolean listsOwnTasks(TaskAssignment task, String name) {
+        return name.startsWith(TASKS)
+                && task.spec().networks().stream()
+                        .filter(attachment -> network.equals(Optional.of(attachment.network())))
+                        .anyMatch(attachment ->
+                                attachment.names(task.spec().name()).contains(name.substring(TASKS.length())));
+    }
+
+    private void addOwnStarting(TaskAssignment task, SortedSet<Ipv4Address> addresses) {
+        hosts.starting().forEach((address, host) -> {
+            if (host.service().equals(Optional.of(task.key().service()))) {
+                addresses.add(address);
+            }
+        });
+        // A task can send its first query before the managers have published that it started.
+        for (var own : task.addresses()) {
+            if (hosts.all()
+                    .get(own.address())
+                    .filter(host -> host.state() == DnsHost.State.ASSIGNED)
+                    .isPresent()) {
+                addresses.add(own.address());
+            }
+        }
+    }
+
+    /**
+     * Returns the addresses for a container name, short ID or hostname; empty if no container has that name.
+     *
+     * @param stack if present, only containers of this stack count
+     */
+    Optional<List<Ipv4Address>> container(String name, Optional<String> stack) {
+        var byState = new TreeMap<DnsHost.State, List<Ipv4Address>>();
+        hosts.named(name).forEach((address, host) -> {
+            if (stack.isEmpty() || host.stack().equals(stack)) {
+                var addresses = byState.computeIfAbsent(host.state(), _ -> new ArrayList<>());
+                if (admits(host)) {
+                    addresses.add(address);
+                }
+            }
+        });
+        return byState.values().stream().findFirst();
+    }
+
+    private boolean admits(DnsHost host) {
+        return host.state() == DnsHost.State.SERVING
+                || client.filter(task -> host.isPeerOf(task.key().service(), NodeClients.stack(task)))
+                        .isPresent();
+    }
+}

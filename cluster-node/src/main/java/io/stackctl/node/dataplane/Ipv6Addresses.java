@@ -1,0 +1,85 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.Table;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
+import io.stackctl.spec.Ipv6Subnet;
+import io.stackctl.view.NetworkAssignment;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.Transit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The IPv6 addresses at which this node's containers can reach other containers. An address is left out if either node
+ * has no IPv6 for containers, because connecting to it would time out.
+ */
+final class Ipv6Addresses {
+    private final NodePicture picture;
+    private final Set<String> machines;
+
+    Ipv6Addresses(NodePicture picture) {
+        this.picture = picture;
+        this.machines = picture.transit()
+                .filter(way -> way.ipv6().contains(way.own()))
+                .map(Ipv6Addresses::machines)
+                .orElse(Set.of());
+    }
+
+    /** Returns the nodes that have IPv6, identified by the address to which their containers' packets are sent. */
+    private static Set<String> machines(Transit way) {
+        var machines = new HashSet<String>();
+        way.ipv6().forEach(node -> Optional.ofNullable(way.nodes().get(node)).ifPresent(machines::add));
+        return machines;
+    }
+
+    /** Returns the network's IPv6 subnet, or empty if no container is reachable over IPv6. */
+    Optional<Ipv6Subnet> subnet(NetworkId network) {
+        return machines.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(picture.networks().get(network)).flatMap(NetworkAssignment::ipv6);
+    }
+
+    /** Returns the IPv6 address of the container or service that has this IPv4 address on the network. */
+    Optional<Ipv6Address> of(NetworkId network, Ipv4Address address) {
+        return subnet(network)
+                .filter(_ -> !mayHaveJoined(network, address) && isReached(network, address))
+                .map(subnet -> subnet.beside(address));
+    }
+
+    /**
+     * Whether the address may belong to a standalone container. The engine chooses the IPv6 address of such a
+     * container, usually the one derived from its IPv4 address. Tasks get addresses from that half of the subnet only
+     * when the other half is full.
+     */
+    private boolean mayHaveJoined(NetworkId network, Ipv4Address address) {
+        return Optional.ofNullable(picture.networks().get(network))
+                .filter(found -> found.spec().attachable())
+                .map(NetworkAssignment::subnet)
+                .filter(subnet -> address.unsigned() - subnet.base().unsigned() >= subnet.size() / 2)
+                .isPresent();
+    }
+
+    private boolean isReached(NetworkId network, Ipv4Address address) {
+        return picture.services()
+                .getOrDefault(network, Table.empty())
+                .get(address)
+                .map(tasks -> tasks.isEmpty() || !reached(network, tasks).isEmpty())
+                .orElseGet(() -> picture.endpoints()
+                        .getOrDefault(network, Table.empty())
+                        .get(address)
+                        .filter(machines::contains)
+                        .isPresent());
+    }
+
+    /** Returns the IPv4 addresses of the tasks that also have an IPv6 address. */
+    List<Ipv4Address> reached(NetworkId network, List<Ipv4Address> tasks) {
+        var behind = picture.endpoints().getOrDefault(network, Table.empty());
+        return tasks.stream()
+                .filter(task -> behind.get(task).filter(machines::contains).isPresent())
+                .toList();
+    }
+}

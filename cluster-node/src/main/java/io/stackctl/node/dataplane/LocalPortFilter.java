@@ -1,0 +1,51 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.view.Frontend;
+import io.stackctl.view.NodePicture;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Reduces a desired node state to the published ports that this node serves and the tasks that it can reach. States
+ * from older managers, or saved to disk by an older version, have no tunnels.
+ */
+final class LocalPortFilter {
+    private final NodePicture cluster;
+    private final Set<ServiceId> services;
+
+    private LocalPortFilter(NodePicture cluster) {
+        this.cluster = cluster;
+        this.services = cluster.tasks().keySet().stream().map(TaskKey::service).collect(Collectors.toSet());
+    }
+
+    static NodePicture of(NodePicture cluster) {
+        var own = new LocalPortFilter(cluster);
+        return cluster.with(
+                cluster.zones(),
+                cluster.frontends().stream()
+                        .flatMap(frontend -> own.frontend(frontend).stream())
+                        .toList());
+    }
+
+    /**
+     * Nodes in the routing mesh serve every port, except a port bound to a single address. Outside the mesh, a node
+     * without a serving task refuses connections while other nodes have one, so that clients try the next node. While
+     * no task is serving anywhere, the nodes with tasks of the service hold connections for the next task.
+     */
+    private Optional<Frontend> frontend(Frontend frontend) {
+        boolean reached = frontend.backends().isEmpty()
+                || frontend.backends().stream()
+                        .anyMatch(backend -> backend.node().isPresent());
+        if (cluster.transit().isPresent() && frontend.hostAddress().isEmpty() && reached) {
+            return Optional.of(frontend);
+        }
+        var backends = frontend.backends().stream()
+                .filter(backend -> cluster.tasks().containsKey(backend.task()))
+                .toList();
+        boolean held = frontend.backends().isEmpty() && services.contains(frontend.service());
+        return backends.isEmpty() && !held ? Optional.empty() : Optional.of(frontend.alone(backends));
+    }
+}

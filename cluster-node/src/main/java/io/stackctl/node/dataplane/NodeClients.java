@@ -1,0 +1,115 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.TaskAddress;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.dataplane.dns.DnsTable;
+import io.stackctl.node.dataplane.tunnel.Inet;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Namespace;
+import io.stackctl.view.NetworkAssignment;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.TaskAssignment;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * This node's containers by address, as the DNS server sees them. Updated incrementally from one desired node state to
+ * the next.
+ *
+ * @param tasks the tasks of the desired node state that this index reflects
+ * @param hosts the containers that these tasks can look up, on any node
+ */
+record NodeClients(
+        SortedMap<TaskKey, TaskAssignment> tasks,
+        SortedMap<NetworkId, NetworkAssignment> networks,
+        Table<Ipv4Address, Here> byAddress,
+        HostIndex hosts) {
+    /** The engine's resolver forwards to ours, so listing it under {@code dns} is the same as the default. */
+    private static final String EMBEDDED_RESOLVER = "127.0.0.11";
+
+    static final NodeClients NONE =
+            new NodeClients(Immutable.emptyMap(), Immutable.emptyMap(), Table.empty(), HostIndex.EMPTY);
+
+    /** {@code network} is the network on which the task has the address. */
+    record Here(TaskAssignment task, NetworkId network, DnsTable.Client client) {}
+
+    NodeClients next(NodePicture picture) {
+        // A container's upstream resolvers depend on its networks.
+        var known = networks.equals(picture.networks()) ? this : NONE;
+        var touched = new HashSet<TaskAddress>();
+        for (var task : picture.tasks().values()) {
+            if (!task.equals(known.tasks.get(task.key()))) {
+                touched.addAll(task.addresses());
+            }
+        }
+        for (var task : known.tasks.values()) {
+            if (!task.equals(picture.tasks().get(task.key()))) {
+                touched.addAll(task.addresses());
+            }
+        }
+        var index = hosts.next(picture);
+        var next = known.byAddress;
+        for (var given : touched) {
+            next = next.without(given.address());
+        }
+        for (var task : picture.tasks().values()) {
+            for (var given : task.addresses()) {
+                if (touched.contains(given)
+                        && next.get(given.address())
+                                .map(other -> displaces(task, other.task(), given, index))
+                                .orElse(true)) {
+                    next = next.with(given.address(), new Here(task, given.network(), client(picture, task)));
+                }
+            }
+        }
+        return new NodeClients(picture.tasks(), picture.networks(), next, index);
+    }
+
+    /** A task that has ended stays on the node for its logs while another reuses its address, as every task with a fixed address does. */
+    private static boolean displaces(TaskAssignment task, TaskAssignment other, TaskAddress address, HostIndex index) {
+        return index.of(address.network())
+                .all()
+                .get(address.address())
+                .map(holder -> holder.name().equalsIgnoreCase(Labels.containerName(task)))
+                .orElseGet(() -> task.desired().compareTo(other.desired()) < 0);
+    }
+
+    private static DnsTable.Client client(NodePicture picture, TaskAssignment task) {
+        var networks =
+                task.addresses().stream().map(given -> given.network().value()).toList();
+        return new DnsTable.Client(networks, stack(task), outside(picture, task), true, Optional.of(task.key()));
+    }
+
+    /** In lower case, as DNS zones have it. */
+    static Optional<String> stack(TaskAssignment task) {
+        return Namespace.of(task.spec()).map(stack -> stack.toLowerCase(Locale.ROOT));
+    }
+
+    private static DnsTable.Outside outside(NodePicture picture, TaskAssignment task) {
+        var servers = new ArrayList<InetAddress>();
+        for (var server : task.spec().container().naming().servers()) {
+            Ipv4Address.parse(server)
+                    .filter(_ -> !server.equals(EMBEDDED_RESOLVER))
+                    .map(Inet::of)
+                    .ifPresent(servers::add);
+        }
+        if (!servers.isEmpty()) {
+            return new DnsTable.Outside.Servers(servers);
+        }
+        boolean internalOnly = !task.addresses().isEmpty()
+                && task.addresses().stream()
+                        .allMatch(
+                                given -> Optional.ofNullable(picture.networks().get(given.network()))
+                                        .map(network -> network.spec().internal())
+                                        .orElse(false));
+        return internalOnly ? new DnsTable.Outside.Nobody() : new DnsTable.Outside.HostResolvers();
+    }
+}

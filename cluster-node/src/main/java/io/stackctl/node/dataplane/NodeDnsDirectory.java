@@ -1,0 +1,151 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.dataplane.NodeClients.Here;
+import io.stackctl.node.dataplane.dns.Directory;
+import io.stackctl.node.dataplane.dns.DnsTable;
+import io.stackctl.node.dataplane.tunnel.Inet;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
+import io.stackctl.view.DnsHost;
+import io.stackctl.view.DnsZone;
+import io.stackctl.view.NodePicture;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Resolves DNS names from the desired node state. Returns only addresses that are reachable from this node: local
+ * tasks, virtual IPs and, on a network with a tunnel, tasks on nodes that also have a tunnel. An unreachable address
+ * would cost the client a timeout.
+ */
+final class NodeDnsDirectory implements Directory {
+    private static final int NAME_MOST = 253;
+    private static final Pattern HOST_NAME = Pattern.compile("[\\p{Alnum}_-]{1,63}(\\.[\\p{Alnum}_-]{1,63})*");
+
+    private final NodePicture picture;
+    private final Table<Ipv4Address, Here> here;
+    private final HostIndex hosts;
+    private final Ipv6Addresses ipv6;
+    private final Map<String, Boolean> shared = new ConcurrentHashMap<>();
+
+    /** {@code clients} must be built from the same state. */
+    NodeDnsDirectory(NodePicture picture, NodeClients clients) {
+        this.picture = picture;
+        this.here = clients.byAddress();
+        this.hosts = clients.hosts();
+        this.ipv6 = new Ipv6Addresses(picture);
+    }
+
+    private Optional<Here> find(InetAddress address) {
+        return Ipv4Address.parse(address.getHostAddress()).flatMap(here::get);
+    }
+
+    @Override
+    public Optional<DnsTable.Client> client(InetAddress asking) {
+        return find(asking).map(Here::client).or(() -> joined(asking));
+    }
+
+    /** A standalone container has an address from the engine's own range of the network. */
+    private Optional<DnsTable.Client> joined(InetAddress asking) {
+        return Ipv4Address.parse(asking.getHostAddress())
+                .flatMap(address -> picture.networks().values().stream()
+                        .filter(network -> network.range()
+                                .filter(range -> range.contains(address))
+                                .isPresent())
+                        .findFirst()
+                        .map(network ->
+                                DnsTable.Client.joined(List.of(network.id().value()))));
+    }
+
+    /**
+     * A name without a reachable address still exists: it gets an immediate empty response and must not be forwarded
+     * upstream.
+     */
+    @Override
+    public Optional<List<InetAddress>> addresses(
+            String network, String name, Optional<String> stack, Optional<TaskKey> asker) {
+        var id = new NetworkId(network);
+        var zone = Optional.ofNullable(picture.zones().get(id));
+        // A query can look like one of the internal names that are scoped to a single stack.
+        if (zone.isEmpty() || DnsZone.stack(name).isPresent()) {
+            return Optional.empty();
+        }
+        var meant = stack.filter(_ -> isShared(network, zone.get()))
+                .map(own -> DnsZone.ofStack(name, own))
+                .orElse(name);
+        var gate = new HealthGate(
+                nameOf(network), hosts.of(id), asker.map(key -> picture.tasks().get(key)));
+        // A service name wins over a hostname, so that it always resolves to the virtual IP.
+        return Optional.ofNullable(zone.get().names().get(meant))
+                .map(listed -> gate.service(name, listed))
+                .or(() -> gate.container(name, stack))
+                .map(all -> all.stream()
+                        .filter(address -> leadsSomewhere(id, address))
+                        .flatMap(address ->
+                                Stream.concat(Stream.of(Inet.of(address)), ipv6.of(id, address).map(Inet::of).stream()))
+                        .toList());
+    }
+
+    /** The engine names most networks by their ID, and that is the suffix in its own answers to reverse lookups. */
+    @Override
+    public List<String> domains(String network) {
+        return Stream.concat(nameOf(network).stream(), Stream.of(network))
+                .map(domain -> domain.toLowerCase(Locale.ROOT))
+                .toList();
+    }
+
+    private Optional<String> nameOf(String network) {
+        return Optional.ofNullable(picture.networks().get(new NetworkId(network)))
+                .map(known -> known.spec().name());
+    }
+
+    private boolean isShared(String network, DnsZone zone) {
+        return shared.computeIfAbsent(
+                network,
+                _ -> zone.names().keySet().stream()
+                        .anyMatch(name -> DnsZone.stack(name).isPresent()));
+    }
+
+    private boolean leadsSomewhere(NetworkId network, Ipv4Address address) {
+        return here.contains(address)
+                || picture.endpoints().getOrDefault(network, Table.empty()).contains(address)
+                || picture.services().getOrDefault(network, Table.empty()).contains(address);
+    }
+
+    private Optional<Ipv4Address> ipv4(String network, InetAddress address) {
+        var text = address.getHostAddress();
+        return Ipv4Address.parse(text)
+                .or(() -> ipv6.subnet(new NetworkId(network))
+                        .flatMap(subnet -> Ipv6Address.parse(text).flatMap(subnet::ipv4)));
+    }
+
+    /** {@code CONTAINER.NETWORK}, as Docker answers; empty if that is not a valid host name. */
+    @Override
+    public Optional<String> host(String network, InetAddress address) {
+        return ipv4(network, address)
+                .flatMap(found -> containerName(new NetworkId(network), found))
+                .flatMap(container -> nameOf(network).map(domain -> container + "." + domain))
+                .filter(name ->
+                        name.length() <= NAME_MOST && HOST_NAME.matcher(name).matches());
+    }
+
+    /** Older managers send no hosts; the node then still knows its own tasks. */
+    private Optional<String> containerName(NetworkId network, Ipv4Address address) {
+        return hosts.of(network)
+                .all()
+                .get(address)
+                .map(DnsHost::name)
+                .or(() -> here.get(address)
+                        .filter(found -> found.network().equals(network))
+                        .map(found -> Labels.containerName(found.task())));
+    }
+}

@@ -1,0 +1,103 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.Table;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
+import io.stackctl.view.NetworkAssignment;
+import io.stackctl.view.NodePicture;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/**
+ * Finds the addresses that no longer respond because a task has ended or a host is down. Clients connected to them
+ * would otherwise hang until their own timeouts expire.
+ */
+final class RemovedAddresses {
+    private RemovedAddresses() {}
+
+    /** Returns the addresses of tasks that have ended. */
+    static SortedSet<Ipv4Address> between(NodePicture before, NodePicture after) {
+        var gone = new TreeSet<Ipv4Address>();
+        forEach(before, after, (_, address) -> gone.add(address));
+        return Immutable.sorted(gone);
+    }
+
+    /** Returns the IPv6 addresses of tasks that have ended. */
+    static SortedSet<Ipv6Address> ipv6Between(NodePicture before, NodePicture after) {
+        var gone = new TreeSet<Ipv6Address>();
+        forEach(
+                before,
+                after,
+                (network, address) -> Optional.ofNullable(before.networks().get(network))
+                        .flatMap(NetworkAssignment::ipv6)
+                        .ifPresent(subnet -> gone.add(subnet.beside(address))));
+        return Immutable.sorted(gone);
+    }
+
+    /** Whether the address has been reassigned to another task. A task's IPv6 address ends with its IPv4 address. */
+    static boolean isGivenAnew(NodePicture before, NodePicture after, InetAddress address) {
+        var bytes = address.getAddress();
+        var ipv4 = new Ipv4Address(ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES));
+        return after.endpoints().entrySet().stream().anyMatch(network -> {
+            var now = network.getValue().get(ipv4);
+            var known = before.endpoints().getOrDefault(network.getKey(), Table.empty());
+            return now.isPresent() && !now.equals(known.get(ipv4));
+        });
+    }
+
+    private static void forEach(NodePicture before, NodePicture after, BiConsumer<NetworkId, Ipv4Address> gone) {
+        before.endpoints().forEach((network, known) -> {
+            if (after.endpoints().containsKey(network)) {
+                known.forEachChange(
+                        after.endpoints().getOrDefault(network, Table.empty()),
+                        (address, _) -> {
+                            // The address now belongs to another task.
+                            if (known.contains(address)) {
+                                gone.accept(network, address);
+                            }
+                        },
+                        address -> gone.accept(network, address));
+            }
+        });
+    }
+
+    /** Returns the IPv6 addresses of the tasks on these nodes. */
+    static SortedSet<Ipv6Address> ipv6Behind(NodePicture picture, Collection<Ipv4Address> machines) {
+        var ways = picture.transit().orElseThrow().nodes();
+        var gone = new TreeSet<Ipv6Address>();
+        picture.networks()
+                .forEach((id, network) -> network.ipv6()
+                        .ifPresent(subnet -> picture.endpoints()
+                                .getOrDefault(id, Table.empty())
+                                .forEach((address, behind) -> {
+                                    if (machines.stream().anyMatch(machine -> behind.equals(ways.get(machine)))) {
+                                        gone.add(subnet.beside(address));
+                                    }
+                                })));
+        return Immutable.sorted(gone);
+    }
+
+    /** Returns the given transit addresses of nodes, together with the addresses of the tasks on those nodes. */
+    static SortedSet<Ipv4Address> behind(NodePicture picture, Collection<Ipv4Address> machines) {
+        var gone = new TreeSet<>(machines);
+        var nodes = picture.transit().orElseThrow().nodes();
+        for (var machine : machines) {
+            var way = String.valueOf(nodes.get(machine));
+            picture.endpoints()
+                    .values()
+                    .forEach(tasks -> tasks.forEach((address, behind) -> {
+                        if (behind.equals(way)) {
+                            gone.add(address);
+                        }
+                    }));
+        }
+        return Immutable.sorted(gone);
+    }
+}

@@ -1,0 +1,321 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.TaskAddress;
+import io.stackctl.node.dataplane.ingress.Backend;
+import io.stackctl.node.dataplane.ingress.Frontend;
+import io.stackctl.node.dataplane.ingress.Protocol;
+import io.stackctl.node.dataplane.ingress.PublishedPort;
+import io.stackctl.node.dataplane.ingress.Transit;
+import io.stackctl.node.dataplane.rules.Forwarding;
+import io.stackctl.node.dataplane.rules.Ipv6Port;
+import io.stackctl.node.dataplane.rules.PortRules;
+import io.stackctl.node.dataplane.rules.Target;
+import io.stackctl.node.dataplane.tunnel.Inet;
+import io.stackctl.node.docker.GatewayRank;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.TaskAssignment;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The published ports that this node serves, each with its tasks as they are reached from this node. */
+final class ServedPorts {
+    private final NodePicture picture;
+    private final Function<NetworkId, Optional<GatewayRank>> ranks;
+
+    /** {@code picture} must have been reduced by {@link LocalPortFilter}. */
+    ServedPorts(NodePicture picture) {
+        this(picture, _ -> Optional.empty());
+    }
+
+    /**
+     * {@code ranks} ranks the networks as they exist in the engine, where they may have a different name or lack IPv6.
+     */
+    ServedPorts(NodePicture picture, Function<NetworkId, Optional<GatewayRank>> ranks) {
+        this.ranks = ranks;
+        this.picture = picture;
+    }
+
+    List<Frontend> frontends() {
+        return picture.frontends().stream()
+                .flatMap(frontend -> published(frontend).stream()
+                        .map(port -> new Frontend(
+                                port,
+                                frontend.serviceName(),
+                                backends(frontend),
+                                own(frontend),
+                                hold(frontend),
+                                frontend.proxyProtocol())))
+                .toList();
+    }
+
+    private static Optional<Duration> hold(io.stackctl.view.Frontend frontend) {
+        return frontend.park().map(time -> time.compareTo(PortSpec.LONGEST_PARK) > 0 ? PortSpec.LONGEST_PARK : time);
+    }
+
+    /**
+     * Returns the ports that the node's firewall serves. The proxy serves the rest.
+     *
+     * @param held the ports that the daemon has bound
+     * @param direct whether the firewall routes clients to tasks
+     * @param forwarding what the engine's firewall allows through to tasks
+     */
+    List<PortRules> rules(Set<PublishedPort> held, boolean direct, Forwarding forwarding) {
+        return picture.frontends().stream()
+                .flatMap(frontend -> published(frontend).stream()
+                        .filter(ServedPorts::isOfFirewall)
+                        .map(port -> rules(frontend, port, held.contains(port), direct, forwarding)))
+                .toList();
+    }
+
+    /**
+     * Returns the ports whose IPv6 connections the firewall routes: to local tasks, or else to remote tasks on a
+     * network that this node also has. The proxy serves the rest, such as ports whose tasks respond through a network
+     * without IPv6.
+     *
+     * @param held the ports that the daemon has bound
+     */
+    List<Ipv6Port> ipv6(Set<PublishedPort> held, Ipv6Addresses addresses) {
+        return picture.frontends().stream()
+                .filter(frontend -> !frontend.proxyProtocol())
+                .flatMap(frontend -> published(frontend).stream()
+                        .filter(port -> port.address().isEmpty() && held.contains(port))
+                        .map(port -> ipv6(frontend, port, addresses)))
+                .filter(port -> !port.tasks().isEmpty())
+                .toList();
+    }
+
+    private Ipv6Port ipv6(io.stackctl.view.Frontend frontend, PublishedPort port, Ipv6Addresses addresses) {
+        boolean elsewhere = here(frontend.backends()).isEmpty();
+        return new Ipv6Port(
+                port.protocol().toString(),
+                port.port(),
+                frontend.backends().stream()
+                        .flatMap(backend -> (elsewhere ? elsewhere(backend, addresses) : here(backend, addresses))
+                                .map(address -> new Ipv6Port.Target(address, backend.port())))
+                        .toList(),
+                elsewhere);
+    }
+
+    private Stream<Ipv6Address> here(io.stackctl.view.Frontend.Backend backend, Ipv6Addresses addresses) {
+        return Optional.ofNullable(picture.tasks().get(backend.task())).stream()
+                .flatMap(task -> answering(task).stream())
+                .filter(given -> !isInternal(given))
+                .flatMap(given -> addresses.of(given.network(), given.address()).stream());
+    }
+
+    /** On encrypted and internal networks, nodes exchange responses only for tasks. */
+    private Stream<Ipv6Address> elsewhere(io.stackctl.view.Frontend.Backend backend, Ipv6Addresses addresses) {
+        return picture.networks().values().stream()
+                .filter(network -> network.subnet().contains(backend.address())
+                        && !network.spec().internal()
+                        && network.tunnel()
+                                .filter(tunnel -> !tunnel.vxlan().encrypted())
+                                .isPresent())
+                .flatMap(network -> addresses.of(network.id(), backend.address()).stream());
+    }
+
+    private PortRules rules(
+            io.stackctl.view.Frontend frontend,
+            PublishedPort port,
+            boolean held,
+            boolean direct,
+            Forwarding forwarding) {
+        var everywhere = targets(backends(frontend));
+        boolean reached = reaches(frontend, forwarding);
+        return new PortRules(
+                port.protocol().toString(),
+                port.address().filter(address -> !address.isAnyLocalAddress()).flatMap(ServedPorts::address),
+                port.port(),
+                held || picture.isHeldByOwnTask(frontend),
+                // The kernel cannot insert a PROXY protocol header into a stream.
+                direct && reached && !frontend.proxyProtocol() ? everywhere : List.of(),
+                passedOnBy(frontend),
+                passed(frontend, everywhere, reached, held),
+                held ? waiting(frontend) : List.of());
+    }
+
+    private static List<Target> waiting(io.stackctl.view.Frontend frontend) {
+        return frontend.alsoHeld().stream()
+                .flatMap(port -> port.addresses().stream().map(address -> new Target(address, port.number())))
+                .toList();
+    }
+
+    /** Whether the firewall can route connections to the local tasks. */
+    private boolean reaches(io.stackctl.view.Frontend frontend, Forwarding forwarding) {
+        return switch (forwarding) {
+            case ALL -> true;
+            case MARKED ->
+                Stream.concat(frontend.backends().stream(), frontend.leaving().stream())
+                        .flatMap(backend -> Optional.ofNullable(picture.tasks().get(backend.task())).stream())
+                        .noneMatch(task -> task.addresses().stream().allMatch(this::isInternal));
+            case NONE -> false;
+        };
+    }
+
+    /**
+     * Returns the targets for connections that other nodes forward to this node. A node whose daemon is down, or that
+     * is cut off from the managers, keeps forwarding long after the last local task is gone; those connections are
+     * forwarded again to a node that has a task. If the firewall cannot route to the local tasks, the daemon's socket
+     * accepts the connections.
+     */
+    private List<Target> passed(
+            io.stackctl.view.Frontend frontend, List<Target> everywhere, boolean reached, boolean held) {
+        var own = own(frontend);
+        if (own.isEmpty() || reached) {
+            return own.isEmpty() ? everywhere : targets(own);
+        }
+        return held
+                ? picture.transit().stream()
+                        .map(way -> new Target(way.own(), frontend.port()))
+                        .toList()
+                : List.of();
+    }
+
+    /** The table handles neither IPv6 nor loopback traffic. */
+    private static boolean isOfFirewall(PublishedPort port) {
+        return port.address()
+                .map(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
+                .orElse(true);
+    }
+
+    private static List<Target> targets(List<Backend> backends) {
+        return backends.stream()
+                .map(Backend::address)
+                .flatMap(backend ->
+                        address(backend.getAddress()).stream().map(address -> new Target(address, backend.getPort())))
+                .toList();
+    }
+
+    private static Optional<Ipv4Address> address(InetAddress address) {
+        return Ipv4Address.parse(address.getHostAddress());
+    }
+
+    /** Returns the port on a node's transit address that accepts forwarded connections for this published port. */
+    private static int passedOnBy(io.stackctl.view.Frontend frontend) {
+        return frontend.transit().orElse(frontend.port());
+    }
+
+    /**
+     * A port whose address cannot be parsed is not served, so that it is never exposed on more addresses than the user
+     * specified.
+     */
+    static Optional<PublishedPort> published(io.stackctl.view.Frontend frontend) {
+        return published(frontend.hostAddress(), frontend.port(), frontend.protocol());
+    }
+
+    static Optional<PublishedPort> published(PortSpec port) {
+        return port.published()
+                .filter(number -> number > 0 && number <= 0xFFFF)
+                .flatMap(number -> published(port.hostAddress(), number, port.protocol()));
+    }
+
+    private static Optional<PublishedPort> published(Optional<String> host, int number, PortSpec.Protocol transport) {
+        var address = host.flatMap(ServedPorts::literal);
+        return address.isPresent() == host.isPresent()
+                ? protocol(transport).map(protocol -> new PublishedPort(address, number, protocol))
+                : Optional.empty();
+    }
+
+    /** {@code guarded} is whether the node has a firewall. */
+    static Transit transit(NodePicture picture, boolean guarded) {
+        return picture.transit()
+                .map(way -> new Transit(
+                        Optional.of(Inet.of(way.own())),
+                        way.nodes().keySet().stream().map(Inet::of).collect(Collectors.toSet()),
+                        guarded))
+                .orElse(Transit.NONE);
+    }
+
+    /**
+     * Lists local tasks by their own address and remote tasks by their node's address, once per task so that load is
+     * spread evenly.
+     */
+    private List<Backend> backends(io.stackctl.view.Frontend frontend) {
+        return frontend.backends().stream()
+                .flatMap(backend -> picture.tasks().containsKey(backend.task())
+                        ? Stream.of(here(backend))
+                        : backend.node().stream()
+                                .map(node -> new Backend(
+                                        backend.task().task().value(),
+                                        new InetSocketAddress(Inet.of(node), passedOnBy(frontend)))))
+                .toList();
+    }
+
+    /**
+     * Returns the backends for connections that other nodes forward: serving tasks, or else starting and draining
+     * tasks, because other nodes may learn of a change before or after this node.
+     */
+    private List<Backend> own(io.stackctl.view.Frontend frontend) {
+        var serving = here(frontend.backends());
+        return serving.isEmpty() ? here(frontend.leaving()) : serving;
+    }
+
+    private List<Backend> here(List<io.stackctl.view.Frontend.Backend> backends) {
+        return backends.stream()
+                .filter(backend -> picture.tasks().containsKey(backend.task()))
+                .map(this::here)
+                .toList();
+    }
+
+    private Backend here(io.stackctl.view.Frontend.Backend backend) {
+        var address = Optional.ofNullable(picture.tasks().get(backend.task()))
+                .flatMap(this::answering)
+                .map(TaskAddress::address)
+                .orElse(backend.address());
+        return backend(backend.task().task().value(), address, backend.port());
+    }
+
+    private static Backend backend(String task, Ipv4Address address, int port) {
+        return new Backend(task, new InetSocketAddress(Inet.of(address), port));
+    }
+
+    /**
+     * Returns the task's address on the network of its default route. A client ignores a response that comes from a
+     * different address than the one it contacted.
+     */
+    private Optional<TaskAddress> answering(TaskAssignment task) {
+        return task.addresses().stream().min(Comparator.comparing(given -> rank(given.network())));
+    }
+
+    private GatewayRank rank(NetworkId network) {
+        return ranks.apply(network)
+                .or(() -> Optional.ofNullable(picture.networks().get(network)).map(GatewayRank::expected))
+                .orElseGet(() -> new GatewayRank(false, false, network.value()));
+    }
+
+    private boolean isInternal(TaskAddress given) {
+        return Optional.ofNullable(picture.networks().get(given.network()))
+                .map(network -> network.spec().internal())
+                .orElse(false);
+    }
+
+    /** There is no user-space proxy for SCTP; the compose converter reports that. */
+    private static Optional<Protocol> protocol(PortSpec.Protocol protocol) {
+        return switch (protocol) {
+            case TCP -> Optional.of(Protocol.TCP);
+            case UDP -> Optional.of(Protocol.UDP);
+            case SCTP -> Optional.empty();
+        };
+    }
+
+    private static Optional<InetAddress> literal(String address) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(address));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

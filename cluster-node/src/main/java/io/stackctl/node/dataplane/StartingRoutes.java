@@ -1,0 +1,86 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.TaskAddress;
+import io.stackctl.node.dataplane.rules.StartingTasks;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
+import io.stackctl.view.DnsHost;
+import io.stackctl.view.NodePicture;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Routes the virtual IP of a service without a healthy task to its starting tasks, for local tasks of the same stack. */
+final class StartingRoutes {
+    private final NodePicture picture;
+    private final HostIndex hosts;
+
+    StartingRoutes(NodePicture picture, HostIndex hosts) {
+        this.picture = picture;
+        this.hosts = hosts;
+    }
+
+    /** Returns the routes by virtual IP. */
+    Table<Ipv4Address, StartingTasks<Ipv4Address>> on(NetworkId network) {
+        var services = picture.services().getOrDefault(network, Table.empty());
+        var reachable = picture.endpoints().getOrDefault(network, Table.empty());
+        var starting = hosts.of(network).starting();
+        var targets = new TreeMap<Ipv4Address, List<Ipv4Address>>();
+        starting.forEach((address, host) -> host.virtualIp()
+                .filter(vip -> reachable.contains(address)
+                        && services.get(vip).filter(List::isEmpty).isPresent())
+                .ifPresent(vip ->
+                        targets.computeIfAbsent(vip, _ -> new ArrayList<>()).add(address)));
+        var routes = Table.<Ipv4Address, StartingTasks<Ipv4Address>>empty();
+        for (var entry : targets.entrySet()) {
+            var clients =
+                    peers(network, starting.get(entry.getValue().getFirst()).orElseThrow());
+            if (!clients.isEmpty()) {
+                routes = routes.with(entry.getKey(), new StartingTasks<>(clients, entry.getValue()));
+            }
+        }
+        return routes;
+    }
+
+    /** The same routes for the network's IPv6 subnet. */
+    Table<Ipv6Address, StartingTasks<Ipv6Address>> on(NetworkId network, Ipv6Addresses addresses) {
+        var routes = Table.<Ipv6Address, StartingTasks<Ipv6Address>>empty();
+        var subnet = addresses.subnet(network);
+        if (subnet.isEmpty()) {
+            return routes;
+        }
+        var ipv4 = on(network);
+        for (var vip : ipv4.keys().toList()) {
+            var route = ipv4.get(vip).orElseThrow();
+            var tasks = addresses.reached(network, route.tasks()).stream()
+                    .map(subnet.get()::beside)
+                    .toList();
+            if (!tasks.isEmpty()) {
+                var clients = route.clients().stream().map(subnet.get()::beside).toList();
+                routes = routes.with(subnet.get().beside(vip), new StartingTasks<>(clients, tasks));
+            }
+        }
+        return routes;
+    }
+
+    /**
+     * Uses the current owner of each address: a task that has ended stays assigned to the node, but its address can be
+     * reused.
+     */
+    private List<Ipv4Address> peers(NetworkId network, DnsHost target) {
+        var all = hosts.of(network).all();
+        return picture.tasks().values().stream()
+                .flatMap(task -> task.addresses().stream())
+                .map(TaskAddress::address)
+                .filter(address -> all.get(address)
+                        .filter(client -> client.service()
+                                .filter(service -> target.isPeerOf(service, client.stack()))
+                                .isPresent())
+                        .isPresent())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

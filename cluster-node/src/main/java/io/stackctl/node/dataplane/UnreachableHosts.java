@@ -1,0 +1,125 @@
+package io.stackctl.node.dataplane;
+
+import io.stackctl.node.agent.probe.ProbeLimits;
+import io.stackctl.node.dataplane.tunnel.Inet;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.Transit;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/*
+ * Managers mark a node as lost when its daemon stops responding. The host may still be healthy, in which case the
+ * kernel and containers keep serving every open connection. Clients hang until their own timeouts only if the host is
+ * down too.
+ */
+/** Detects which lost nodes have an unreachable host, and reports the addresses whose connections can be reset. */
+final class UnreachableHosts {
+    private final Predicate<Ipv4Address> answers;
+    private final Consumer<SortedSet<Ipv4Address>> onGone;
+    private final Consumer<SortedSet<Ipv6Address>> onGoneIpv6;
+    private Optional<NodePicture> next = Optional.empty();
+    private boolean looking;
+    /** Hosts already reported. Accessed only by the probing thread. */
+    private final TreeSet<Ipv4Address> gone = new TreeSet<>();
+
+    /**
+     * @param answers tests whether a host responds at its transit address
+     * @param onGone receives the addresses of unreachable hosts and of their tasks
+     */
+    UnreachableHosts(Predicate<Ipv4Address> answers, Consumer<SortedSet<Ipv4Address>> onGone) {
+        this(answers, onGone, _ -> {});
+    }
+
+    /** {@code onGoneIpv6} receives the IPv6 addresses of those tasks. */
+    UnreachableHosts(
+            Predicate<Ipv4Address> answers,
+            Consumer<SortedSet<Ipv4Address>> onGone,
+            Consumer<SortedSet<Ipv6Address>> onGoneIpv6) {
+        this.answers = answers;
+        this.onGone = onGone;
+        this.onGoneIpv6 = onGoneIpv6;
+    }
+
+    /**
+     * Probes in the background, because probing can be slow. A host that still responds is probed again on the next
+     * call.
+     */
+    void look(NodePicture picture) {
+        if (begins(picture)) {
+            Thread.ofVirtual().name("lost-machines").start(this::run);
+        }
+    }
+
+    private synchronized boolean begins(NodePicture picture) {
+        next = Optional.of(picture);
+        boolean begins = !looking;
+        looking = true;
+        return begins;
+    }
+
+    /** Whether all requested probes have finished. */
+    synchronized boolean isIdle() {
+        return !looking;
+    }
+
+    private synchronized Optional<NodePicture> take() {
+        var taken = next;
+        next = Optional.empty();
+        looking = taken.isPresent();
+        return taken;
+    }
+
+    private void run() {
+        for (var picture = take(); picture.isPresent(); picture = take()) {
+            var lost = new TreeSet<Ipv4Address>(
+                    picture.get().transit().map(Transit::down).orElse(Collections.emptySortedSet()));
+            gone.retainAll(lost);
+            lost.removeAll(gone);
+            picture.get().transit().ifPresent(transit -> lost.remove(transit.own()));
+            var silent = silent(lost);
+            gone.addAll(silent);
+            if (!silent.isEmpty()) {
+                onGone.accept(RemovedAddresses.behind(picture.get(), silent));
+                onGoneIpv6.accept(RemovedAddresses.ipv6Behind(picture.get(), silent));
+            }
+        }
+    }
+
+    private SortedSet<Ipv4Address> silent(Collection<Ipv4Address> lost) {
+        var silent = Collections.synchronizedSortedSet(new TreeSet<Ipv4Address>());
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            lost.forEach(node -> threads.execute(() -> {
+                if (!answers.test(node)) {
+                    silent.add(node);
+                }
+            }));
+        }
+        return Immutable.sorted(silent);
+    }
+
+    /** A live host either accepts or refuses the connection, whether or not its daemon is running. */
+    static boolean answers(Ipv4Address node) {
+        try (var socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(Inet.of(node), ProbeLimits.PORT), (int) ProbeLimits.CONNECT.toMillis());
+            return true;
+        } catch (ConnectException refused) {
+            return String.valueOf(refused.getMessage()).contains("refused");
+        } catch (IOException silence) {
+            return false;
+        }
+    }
+}

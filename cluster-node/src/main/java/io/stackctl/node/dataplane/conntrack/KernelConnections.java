@@ -1,0 +1,98 @@
+package io.stackctl.node.dataplane.conntrack;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+
+/** Lists and deletes connection tracking entries over netlink. Not thread-safe. */
+final class KernelConnections implements AutoCloseable {
+    static final int IPV4 = 2;
+    static final int IPV6 = 10;
+
+    /**
+     * The kernel returns an error for each entry that has already expired, and a socket buffers only a limited number
+     * of responses.
+     */
+    static final int REMOVED_AT_ONCE = 64;
+
+    private static final int LIST = 0x101;
+    private static final int REMOVE = 0x102;
+
+    /** Success, an entry that has already expired, and an entry offloaded to a network card. */
+    private static final Set<Integer> HARMLESS = Set.of(0, 2, 16);
+
+    private final NetlinkSocket listing;
+    /** A second socket, because entries are deleted while the list is still being read. */
+    private final NetlinkSocket removing;
+
+    /** Receives each listed connection. */
+    interface Reader {
+        void read(Connection connection) throws IOException;
+    }
+
+    KernelConnections() throws IOException {
+        listing = new NetlinkSocket();
+        try {
+            removing = new NetlinkSocket();
+        } catch (IOException failure) {
+            listing.close();
+            throw failure;
+        }
+    }
+
+    /** {@code filter} comes from {@link Connection#filter}. */
+    @SuppressWarnings("ThreadPriorityCheck") // Correctness does not depend on scheduling.
+    void list(int family, byte[] filter, Reader reader) throws IOException {
+        listing.send(ByteBuffer.wrap(NetlinkMessages.request(LIST, NetlinkMessages.DUMP, 0, family, filter)));
+        while (true) {
+            for (var part = listing.receive(); part.hasRemaining(); ) {
+                var message = NetlinkMessages.next(part);
+                if (message.isLast()) {
+                    require(message.errno() == 0, "list connections", message);
+                    return;
+                }
+                reader.read(new Connection(message.attributes()));
+            }
+            // Nothing here blocks, so a virtual thread would otherwise hold its carrier until the end of the list.
+            if (Thread.currentThread().isVirtual()) {
+                Thread.yield();
+            }
+        }
+    }
+
+    /**
+     * {@code names} holds at most {@link #REMOVED_AT_ONCE} results of {@link Connection#name}. Entries that have
+     * expired meanwhile are skipped.
+     */
+    void remove(int family, List<byte[]> names) throws IOException {
+        if (names.isEmpty()) {
+            return;
+        }
+        int last = names.size() - 1;
+        var requests = new byte[names.size()][];
+        for (int i = 0; i <= last; i++) {
+            int flags = i == last ? NetlinkMessages.ACKNOWLEDGE : 0;
+            requests[i] = NetlinkMessages.request(REMOVE, flags, i, family, names.get(i));
+        }
+        removing.send(ByteBuffer.wrap(NetlinkMessages.joined(requests)));
+        for (int answered = -1; answered != last; ) {
+            var answer = NetlinkMessages.next(removing.receive());
+            require(HARMLESS.contains(answer.errno()), "remove a connection", answer);
+            answered = answer.sequence();
+        }
+    }
+
+    private static void require(boolean done, String what, NetlinkMessages.Message answer) throws IOException {
+        if (!done) {
+            throw new IOException("the kernel refused to " + what + " (errno " + answer.errno()
+                    + "); this requires the nf_conntrack_netlink kernel module and a daemon with CAP_NET_ADMIN");
+        }
+    }
+
+    @Override
+    public void close() {
+        listing.close();
+        removing.close();
+    }
+}

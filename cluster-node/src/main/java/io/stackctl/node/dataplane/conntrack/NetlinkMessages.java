@@ -1,0 +1,141 @@
+package io.stackctl.node.dataplane.conntrack;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Optional;
+
+/**
+ * Encodes and decodes netfilter messages: a header followed by attributes, each with a length and type. See {@code
+ * linux/netlink.h}.
+ */
+final class NetlinkMessages {
+    private static final int REQUEST = 0x1;
+    static final int ACKNOWLEDGE = 0x4;
+    static final int DUMP = 0x300;
+
+    /** With error number 0, this is also the acknowledgment. */
+    private static final int ERROR = 2;
+
+    private static final int DONE = 3;
+
+    private static final int HEADER = 16;
+    private static final int TYPE_AT = 4;
+    private static final int SEQUENCE_AT = 8;
+    /** The address family, plus three bytes that are unused here. */
+    private static final int FAMILY = 4;
+
+    private static final int ATTRIBUTE_HEADER = 4;
+    private static final int NESTED = 0x8000;
+    private static final int TYPE_BITS = 0x3fff;
+
+    private NetlinkMessages() {}
+
+    /** A message from the kernel. {@code body} is valid until its socket is used again. */
+    record Message(int type, int sequence, ByteBuffer body) {
+        /** Whether this message ends the response to a request. */
+        boolean isLast() {
+            return type == ERROR || type == DONE;
+        }
+
+        /** Returns the error number of a final message; 0 on success. */
+        int errno() {
+            return -body.getInt(0);
+        }
+
+        ByteBuffer attributes() {
+            return part(body, FAMILY, body.limit() - FAMILY);
+        }
+    }
+
+    /** Reads the next message from the received data. */
+    static Message next(ByteBuffer received) throws IOException {
+        int start = received.position();
+        int length = received.remaining() < HEADER ? 0 : received.getInt(start);
+        if (length < HEADER + FAMILY || length > received.remaining()) {
+            throw new IOException("truncated netlink message from the kernel");
+        }
+        received.position(Math.min(received.limit(), start + padded(length)));
+        return new Message(
+                Short.toUnsignedInt(received.getShort(start + TYPE_AT)),
+                received.getInt(start + SEQUENCE_AT),
+                part(received, start + HEADER, length - HEADER));
+    }
+
+    /** Returns the value of the attribute with this type. */
+    static Optional<ByteBuffer> find(ByteBuffer attributes, int type) {
+        for (int at = 0; at + ATTRIBUTE_HEADER <= attributes.limit(); ) {
+            int length = Short.toUnsignedInt(attributes.getShort(at));
+            if (length < ATTRIBUTE_HEADER || at + length > attributes.limit()) {
+                break;
+            }
+            if ((attributes.getShort(at + Short.BYTES) & TYPE_BITS) == type) {
+                return Optional.of(part(attributes, at + ATTRIBUTE_HEADER, length - ATTRIBUTE_HEADER));
+            }
+            at += padded(length);
+        }
+        return Optional.empty();
+    }
+
+    static byte[] bytes(ByteBuffer value) {
+        var bytes = new byte[value.limit()];
+        value.get(0, bytes);
+        return bytes;
+    }
+
+    static byte[] request(int type, int flags, int sequence, int family, byte[] attributes) {
+        int length = HEADER + FAMILY + attributes.length;
+        return ordered(length)
+                .putInt(length)
+                .putShort((short) type)
+                .putShort((short) (flags | REQUEST))
+                .putInt(sequence)
+                .putInt(0)
+                .put((byte) family)
+                .position(HEADER + FAMILY)
+                .put(attributes)
+                .array();
+    }
+
+    static byte[] attribute(int type, byte[] value) {
+        int length = ATTRIBUTE_HEADER + value.length;
+        return ordered(padded(length))
+                .putShort((short) length)
+                .putShort((short) type)
+                .put(value)
+                .array();
+    }
+
+    static byte[] attribute(int type, int value) {
+        return attribute(type, ordered(Integer.BYTES).putInt(value).array());
+    }
+
+    /** Encodes an attribute that contains other attributes. */
+    static byte[] nested(int type, byte[]... attributes) {
+        return attribute(type | NESTED, joined(attributes));
+    }
+
+    static byte[] joined(byte[]... parts) {
+        int length = 0;
+        for (var part : parts) {
+            length += part.length;
+        }
+        var all = ByteBuffer.allocate(length);
+        for (var part : parts) {
+            all.put(part);
+        }
+        return all.array();
+    }
+
+    private static ByteBuffer ordered(int length) {
+        return ByteBuffer.allocate(length).order(ByteOrder.nativeOrder());
+    }
+
+    private static ByteBuffer part(ByteBuffer whole, int start, int length) {
+        return whole.slice(start, length).order(ByteOrder.nativeOrder());
+    }
+
+    private static int padded(int length) {
+        return (length + Integer.BYTES - 1) & -Integer.BYTES;
+    }
+}

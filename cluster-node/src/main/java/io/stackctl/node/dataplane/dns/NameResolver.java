@@ -1,0 +1,138 @@
+package io.stackctl.node.dataplane.dns;
+
+import io.netty.handler.codec.dns.DnsRecordType;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.dataplane.dns.DnsTable.Client;
+import io.stackctl.node.dataplane.dns.DnsTable.Outside;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Resolves names from a {@link Directory} and tracks the round-robin position of each name. Thread-safe. */
+final class NameResolver {
+    private final Directory directory;
+    private final Map<Asked, Rotation> rotations = new ConcurrentHashMap<>();
+
+    /** An existing name, together with the context in which a client looks it up. */
+    private record Asked(String network, String name, Optional<String> stack, Optional<TaskKey> asker) {}
+
+    NameResolver(Directory directory) {
+        this.directory = directory;
+    }
+
+    /** The result of a lookup. */
+    sealed interface Found {
+        /** The addresses in response order; empty if the name has none of the requested type. */
+        record Addresses(List<InetAddress> addresses) implements Found {}
+
+        /** The result of a reverse lookup. */
+        record HostName(String name) implements Found {}
+
+        /** None of the client's networks has the name. */
+        record Unknown() implements Found {}
+    }
+
+    Outside outside(InetAddress asking) {
+        return client(asking).map(Client::outside).orElseGet(Outside.HostResolvers::new);
+    }
+
+    Found find(InetAddress asking, Question question) {
+        var client = client(asking).orElseGet(() -> Client.on(List.of()));
+        var networks = client.networks();
+        if (networks.isEmpty() || !question.isInternet()) {
+            return new Found.Unknown();
+        }
+        if (question.type() == DnsRecordType.PTR.intValue()) {
+            return hostName(networks, question.name());
+        }
+        var plain = known(client, networks, question.name());
+        var known = plain.isEmpty() ? qualified(client, question.name()) : plain;
+        if (known.isEmpty()) {
+            return new Found.Unknown();
+        }
+        // Never forward one of our names, even while no task serves it: another resolver's NXDOMAIN may be cached for
+        // minutes. A response with neither records nor SOA is not cached (RFC 2308, 5), and for an IPv6 query it makes
+        // resolvers use the IPv4 response.
+        var kind = kind(question.type());
+        boolean ipv6 = client.ipv6();
+        return known.stream()
+                .map(rotation ->
+                        rotation.next(address -> kind.accepts(address) && (ipv6 || address instanceof Inet4Address)))
+                .filter(addresses -> !addresses.isEmpty())
+                .findFirst()
+                .map(Found.Addresses::new)
+                .orElseGet(() -> new Found.Addresses(List.of()));
+    }
+
+    /** Resolves {@code NAME.NETWORK}. Both parts may contain dots. */
+    private List<Rotation> qualified(Client client, String name) {
+        var found = new ArrayList<Rotation>();
+        for (var network : client.networks()) {
+            for (var domain : directory.domains(network)) {
+                if (name.endsWith("." + domain)) {
+                    found.addAll(
+                            known(client, List.of(network), name.substring(0, name.length() - domain.length() - 1)));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The client's own stack wins even while it has no healthy task: a query for its database must never return another stack's. */
+    private List<Rotation> known(Client client, List<String> networks, String name) {
+        var own = known(networks, name, client.stack(), client.task());
+        return own.isEmpty() ? known(networks, name, Optional.empty(), client.task()) : own;
+    }
+
+    private List<Rotation> known(List<String> networks, String name, Optional<String> stack, Optional<TaskKey> asker) {
+        return networks.stream()
+                .map(network -> new Asked(network, name, stack, asker))
+                .flatMap(asked -> rotation(asked).stream())
+                .toList();
+    }
+
+    private Optional<Rotation> rotation(Asked asked) {
+        var known = Optional.ofNullable(rotations.get(asked));
+        return known.isPresent()
+                ? known
+                : directory
+                        .addresses(asked.network(), asked.name(), asked.stack(), asked.asker())
+                        .map(addresses -> rotations.computeIfAbsent(asked, _ -> new Rotation(addresses)));
+    }
+
+    private Optional<Client> client(InetAddress asking) {
+        return directory.client(asking);
+    }
+
+    private Found hostName(List<String> networks, String name) {
+        Function<InetAddress, Stream<String>> hosts =
+                address -> networks.stream().flatMap(network -> directory.host(network, address).stream());
+        return ReverseName.address(name).stream()
+                .flatMap(hosts)
+                .findFirst()
+                .<Found>map(Found.HostName::new)
+                .orElseGet(Found.Unknown::new);
+    }
+
+    private static Kind kind(int type) {
+        if (type == DnsRecordType.A.intValue()) {
+            return Inet4Address.class::isInstance;
+        }
+        if (type == DnsRecordType.AAAA.intValue()) {
+            return Inet6Address.class::isInstance;
+        }
+        return type == DnsRecordType.ANY.intValue() ? _ -> true : _ -> false;
+    }
+
+    /** Selects the addresses that a record type can carry. */
+    interface Kind {
+        boolean accepts(InetAddress address);
+    }
+}

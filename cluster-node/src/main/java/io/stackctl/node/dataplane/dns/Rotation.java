@@ -1,0 +1,38 @@
+package io.stackctl.node.dataplane.dns;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The addresses of one name in round-robin order. Each response starts with the next address, because clients use the
+ * first.
+ */
+final class Rotation {
+    private final List<InetAddress> addresses;
+
+    /** Starts at a random position, because frequent table changes would otherwise favor the first address. */
+    private final AtomicInteger turn =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt());
+
+    Rotation(List<InetAddress> addresses) {
+        this.addresses = addresses;
+    }
+
+    /** Returns the addresses of the requested kind. A query that gets none does not advance the rotation. */
+    List<InetAddress> next(NameResolver.Kind kind) {
+        var fitting = new ArrayList<InetAddress>(addresses.size());
+        for (InetAddress address : addresses) {
+            if (kind.accepts(address)) {
+                fitting.add(address);
+            }
+        }
+        if (fitting.size() > 1) {
+            Collections.rotate(fitting, -Math.floorMod(turn.getAndIncrement(), fitting.size()));
+        }
+        return fitting;
+    }
+}

@@ -1,0 +1,123 @@
+package io.stackctl.node.dataplane.dns;
+
+import io.netty.channel.EventLoop;
+import io.stackctl.node.dataplane.dns.DnsTable.Outside;
+import io.stackctl.node.io.EventLoops;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Forwards queries to upstream DNS servers. Each query uses its own connected socket, so the kernel drops packets from
+ * other sources, a spoofer must guess the port as well as the ID, and an unreachable server is detected immediately.
+ */
+final class Upstream {
+    private final EventLoops loops;
+    private final DnsSettings settings;
+    private final ResolvConf resolvConf;
+    private final Supplier<List<InetAddress>> ofEngine;
+    private final SecureRandom random = new SecureRandom();
+    private final AtomicInteger inFlight = new AtomicInteger();
+
+    /** Servers that recently failed to respond, with the nanoTime until which other servers are tried first. */
+    private final Map<InetSocketAddress, Long> penalties = new ConcurrentHashMap<>();
+
+    /** Our own listening addresses. Forwarding to them would loop. */
+    private volatile Set<InetAddress> own = Set.of();
+
+    Upstream(EventLoops loops, DnsSettings settings, Supplier<List<InetAddress>> ofEngine) {
+        this.ofEngine = ofEngine;
+        this.loops = loops;
+        this.settings = settings;
+        this.resolvConf = new ResolvConf(settings.resolvConf(), DnsLimits.RESOLV_CONF_RECHECK);
+    }
+
+    void exclude(Set<InetAddress> addresses) {
+        own = Set.copyOf(addresses);
+    }
+
+    /**
+     * Forwards the query and delivers exactly one response on the given loop: the server's response, or SERVFAIL if no
+     * server responded, there is no server, or too many queries are pending.
+     *
+     * @param complete whether to fetch a truncated response again over TCP
+     */
+    void ask(Query query, Outside outside, boolean complete, EventLoop loop, Consumer<byte[]> answer) {
+        List<InetSocketAddress> servers = servers(outside);
+        if (servers.isEmpty()) {
+            answer.accept(Messages.empty(query, refusal(outside)));
+            return;
+        }
+        if (inFlight.incrementAndGet() > settings.queriesInFlight()) {
+            inFlight.decrementAndGet();
+            answer.accept(Messages.empty(query, ResponseCode.SERVER_FAILURE));
+            return;
+        }
+        var exchange = new Exchange(this, query, servers, complete, loop, reply -> {
+            inFlight.decrementAndGet();
+            answer.accept(reply);
+        });
+        exchange.start();
+    }
+
+    private static ResponseCode refusal(Outside outside) {
+        return switch (outside) {
+            case Outside.Nobody() -> ResponseCode.REFUSED;
+            case Outside.HostResolvers() -> ResponseCode.SERVER_FAILURE;
+            case Outside.Servers _ -> ResponseCode.SERVER_FAILURE;
+        };
+    }
+
+    private List<InetSocketAddress> servers(Outside outside) {
+        List<InetAddress> addresses = switch (outside) {
+            case Outside.HostResolvers() -> {
+                var named = ofEngine.get();
+                yield own.containsAll(named) ? resolvConf.servers() : named;
+            }
+            case Outside.Servers(var given) -> given;
+            case Outside.Nobody() -> List.of();
+        };
+        long now = System.nanoTime();
+        return addresses.stream()
+                .filter(address -> !own.contains(address))
+                .limit(DnsLimits.UPSTREAM_SERVERS)
+                .map(address -> new InetSocketAddress(address, settings.upstreamPort()))
+                .sorted(Comparator.comparing(server -> isPenalized(server, now)))
+                .toList();
+    }
+
+    private boolean isPenalized(InetSocketAddress server, long now) {
+        Long until = penalties.get(server);
+        return until != null && until - now > 0;
+    }
+
+    void answered(InetSocketAddress server) {
+        penalties.remove(server);
+    }
+
+    void silent(InetSocketAddress server) {
+        long now = System.nanoTime();
+        penalties.values().removeIf(until -> until - now <= 0);
+        penalties.put(server, now + DnsLimits.UPSTREAM_PENALTY.toNanos());
+    }
+
+    int newId() {
+        return random.nextInt(0x10000);
+    }
+
+    EventLoops loops() {
+        return loops;
+    }
+
+    DnsSettings settings() {
+        return settings;
+    }
+}

@@ -1,0 +1,34 @@
+package io.stackctl.node.dataplane.ingress;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A published port and its backends.
+ *
+ * @param port where to listen
+ * @param service the service's name, for messages
+ * @param backends the tasks currently in the load balancer, used in round-robin order. If empty, new TCP connections
+ *     are held for a while
+ * @param own the local tasks, for connections that other nodes forward
+ * @param hold how long a connection waits for a first backend; empty for the proxy's default
+ * @param proxyProtocol whether backends receive the client's address in a {@link ProxyHeader}
+ */
+public record Frontend(
+        PublishedPort port,
+        String service,
+        List<Backend> backends,
+        List<Backend> own,
+        Optional<Duration> hold,
+        boolean proxyProtocol) {
+    public Frontend {
+        backends = List.copyOf(backends);
+        own = List.copyOf(own);
+    }
+
+    /** Creates a frontend for a node that receives no forwarded connections. */
+    public Frontend(PublishedPort port, String service, List<Backend> backends) {
+        this(port, service, backends, List.of(), Optional.empty(), false);
+    }
+}

@@ -1,0 +1,167 @@
+package io.stackctl.node.dataplane.ingress;
+
+import io.stackctl.node.dataplane.ingress.Listener.Opening;
+import io.stackctl.node.io.EventLoops;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Serves a node's published ports by proxying each connection to one of the port's backends in round-robin order. If a
+ * backend does not accept, the next is tried. With no backend at all, a connection is held for a few seconds. An
+ * established connection survives backend changes and lasts until either side closes it or {@link #drop} is called.
+ *
+ * <p>{@link #use} and {@link #close} block on sockets: call them from one thread at a time, and never on an event loop.
+ * The other methods may be called from any thread at any time.
+ */
+public final class IngressProxy implements AutoCloseable {
+    private final ProxyContext shared;
+    private final Map<PublishedPort, Listener> listeners = new ConcurrentHashMap<>();
+
+    public IngressProxy(EventLoops loops, IngressSettings settings) {
+        this.shared = new ProxyContext(loops, settings);
+    }
+
+    /**
+     * Serves exactly these frontends from now on. A port that is already served keeps its socket and connections; only
+     * its backends change. New ports are opened before old ports are closed, unless they conflict. A failed port does
+     * not affect the others and is retried on the next call.
+     *
+     * @return the ports that could not be served, with reasons
+     */
+    public List<BindFailure> use(List<Frontend> frontends) {
+        var failures = new ArrayList<BindFailure>();
+        Map<PublishedPort, Frontend> wanted = onePerPort(frontends, failures);
+        listeners.entrySet().removeIf(entry -> !entry.getValue().isOpen());
+        listeners.forEach((port, listener) -> Optional.ofNullable(wanted.get(port))
+                .ifPresent(frontend -> listener.acceptor().use(frontend)));
+
+        var refused = new LinkedHashMap<Frontend, Throwable>();
+        wanted.values().stream()
+                .filter(frontend -> !listeners.containsKey(frontend.port()))
+                .forEach(frontend -> open(frontend, refused));
+        boolean anyClosed = closeAllBut(wanted.keySet());
+        if (anyClosed) {
+            List<Frontend> again = List.copyOf(refused.keySet());
+            refused.clear();
+            again.forEach(frontend -> open(frontend, refused));
+        }
+        refused.forEach((frontend, cause) -> failures.add(failure(frontend, cause, wanted)));
+        return List.copyOf(failures);
+    }
+
+    private static Map<PublishedPort, Frontend> onePerPort(List<Frontend> frontends, List<BindFailure> failures) {
+        var wanted = new LinkedHashMap<PublishedPort, Frontend>();
+        for (Frontend frontend : frontends) {
+            Frontend first = wanted.putIfAbsent(frontend.port(), frontend);
+            if (first != null) {
+                failures.add(publishedBy(first, frontend));
+            }
+        }
+        return wanted;
+    }
+
+    private void open(Frontend frontend, Map<Frontend, Throwable> refused) {
+        switch (Listener.open(shared, frontend)) {
+            case Opening.Opened(var listener) -> listeners.put(frontend.port(), listener);
+            case Opening.Failed(var cause) -> refused.put(frontend, cause);
+        }
+    }
+
+    private boolean closeAllBut(Set<PublishedPort> wanted) {
+        return listeners.entrySet().removeIf(entry -> {
+            boolean unwanted = !wanted.contains(entry.getKey());
+            if (unwanted) {
+                entry.getValue().close();
+            }
+            return unwanted;
+        });
+    }
+
+    private BindFailure failure(Frontend frontend, Throwable cause, Map<PublishedPort, Frontend> wanted) {
+        PublishedPort port = frontend.port();
+        return listeners.keySet().stream()
+                .filter(served -> BindReason.isInUse(cause) && served.overlaps(port))
+                .findFirst()
+                .flatMap(served -> Optional.ofNullable(wanted.get(served)))
+                .map(holder -> publishedBy(holder, frontend))
+                .orElseGet(() -> new BindFailure(port, frontend.service(), BindReason.of(port, cause)));
+    }
+
+    private static BindFailure publishedBy(Frontend holder, Frontend frontend) {
+        PublishedPort port = frontend.port();
+        String reason = "port %d/%s is published by service %s (%s)"
+                .formatted(
+                        port.port(),
+                        port.protocol(),
+                        holder.service(),
+                        holder.port().host());
+        return new BindFailure(port, frontend.service(), reason);
+    }
+
+    /** Sets the address at which this node accepts forwarded connections, from other nodes only. */
+    public void passOn(Transit transit) {
+        shared.transit().set(transit);
+    }
+
+    /** Returns the ports currently served. */
+    public Set<PublishedPort> listening() {
+        return Set.copyOf(listeners.keySet());
+    }
+
+    /**
+     * Checks whether the port can be bound, like {@link Ports#probe}. A port that this proxy serves counts as free,
+     * because the frontends decide which service gets it.
+     */
+    public Optional<String> probe(PublishedPort port) {
+        return serves(port) ? Optional.empty() : Ports.probe(port);
+    }
+
+    /** Returns a user-facing line that names the other program using the port. */
+    public Optional<String> holder(PublishedPort port) {
+        return serves(port) ? Optional.empty() : Ports.holder(port);
+    }
+
+    private boolean serves(PublishedPort port) {
+        return listeners.keySet().stream().anyMatch(port::overlaps);
+    }
+
+    /**
+     * Returns the number of open or connecting TCP connections to the backend across all ports, even after it has left
+     * the load balancer. UDP flows are not counted.
+     */
+    public int openConnections(String backendId) {
+        return shared.open().count(backendId);
+    }
+
+    /** Returns the number of connections and UDP flows to all backends. */
+    public long openConnections() {
+        return shared.open().count();
+    }
+
+    /** Returns the number of connections waiting for their service's first backend. */
+    int heldConnections() {
+        return shared.held().get();
+    }
+
+    /** Returns the bytes that all connections have read from one side and not yet written to the other. */
+    public long bufferedBytes() {
+        return shared.budget().held();
+    }
+
+    /** Ends all remaining traffic to the backend: TCP connections are reset, and UDP clients get another backend. */
+    public void drop(String backendId) {
+        shared.open().close(backendId);
+    }
+
+    /** Stops serving and closes all connections. */
+    @Override
+    public void close() {
+        closeAllBut(Set.of());
+        shared.open().closeAll();
+    }
+}

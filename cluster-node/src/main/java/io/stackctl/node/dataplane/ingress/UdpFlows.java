@@ -1,0 +1,124 @@
+package io.stackctl.node.dataplane.ingress;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.DatagramPacket;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A published UDP port. Tracks each client's backend and relays the replies. A client keeps its backend while that
+ * backend is in the load balancer and the flow is not idle. All state except the backends is confined to one event
+ * loop.
+ */
+final class UdpFlows implements Acceptor {
+    /** The kernel truncates a datagram that does not fit its buffer, so every buffer has the maximum size. */
+    static final FixedRecvByteBufAllocator WHOLE_DATAGRAMS = new FixedRecvByteBufAllocator(0xFFFF);
+
+    private final ProxyContext shared;
+    private final BackendLists tables;
+    private final EventLoop loop;
+    private final ReplySockets replySockets;
+    private final ScheduledFuture<?> sweep;
+
+    /** Ordered with the longest idle flow first. */
+    private final LinkedHashMap<Conversation, UdpFlow> flows = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** A client and the local address that it sends to, from which replies must come. */
+    private record Conversation(InetSocketAddress client, InetAddress asked) {}
+
+    UdpFlows(ProxyContext shared, BackendLists tables, PublishedPort port, EventLoop loop) {
+        this.shared = shared;
+        this.tables = tables;
+        this.loop = loop;
+        this.replySockets = new ReplySockets(shared.loops(), port, loop, this::datagrams);
+        long period = Math.max(1, shared.settings().flowIdle().toNanos() / 4);
+        this.sweep = loop.scheduleWithFixedDelay(this::endSilent, period, period, TimeUnit.NANOSECONDS);
+    }
+
+    /** Returns a handler that reads datagrams from one of this port's sockets. */
+    ChannelHandler datagrams() {
+        return new Datagrams();
+    }
+
+    private void received(Channel socket, DatagramPacket packet) {
+        var conversation = new Conversation(packet.sender(), packet.recipient().getAddress());
+        var found = tables.of(conversation.asked(), packet.sender().getAddress());
+        if (found.isEmpty()) {
+            return;
+        }
+        var backends = found.get();
+        @Nullable UdpFlow known = flows.get(conversation);
+        if (known != null && backends.contains(known.backend())) {
+            known.send(packet.content());
+            return;
+        }
+        if (known != null) {
+            known.close();
+        }
+        // Without a backend the datagram is dropped, as if the host were still starting, and the client retries.
+        backends.next(Set.of())
+                .ifPresent(backend -> open(socket, conversation, backend).send(packet.content()));
+    }
+
+    private UdpFlow open(Channel socket, Conversation conversation, Backend backend) {
+        if (flows.size() >= shared.settings().flowsOfPort()) {
+            flows.firstEntry().getValue().close();
+        }
+        Channel special = replySockets.of(socket, conversation.asked());
+        var flow = new UdpFlow(shared, backend, loop, reply -> {
+            Channel from = special.isActive() ? special : socket;
+            var _ = from.writeAndFlush(new DatagramPacket(reply, conversation.client()));
+        });
+        flows.put(conversation, flow);
+        flow.onEnd(() -> flows.remove(conversation, flow));
+        return flow;
+    }
+
+    private void endSilent() {
+        long idle = shared.settings().flowIdle().toNanos();
+        List.copyOf(flows.values()).stream()
+                .filter(flow -> flow.isSilentFor(idle))
+                .forEach(UdpFlow::close);
+    }
+
+    @Override
+    public void use(Frontend frontend) {
+        tables.use(frontend);
+    }
+
+    @Override
+    public void closed() {
+        sweep.cancel(false);
+        loop.execute(() -> {
+            List.copyOf(flows.values()).forEach(UdpFlow::close);
+            replySockets.close();
+        });
+    }
+
+    private final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket> {
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
+            received(context.channel(), packet);
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            // An ICMP error from a client that went away must not close the port for other clients.
+            if (!(cause instanceof IOException)) {
+                context.fireExceptionCaught(cause);
+            }
+        }
+    }
+}

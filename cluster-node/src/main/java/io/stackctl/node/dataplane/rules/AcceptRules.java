@@ -1,0 +1,237 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.node.dataplane.tunnel.ConnectionMark;
+import io.stackctl.node.dataplane.tunnel.HostProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/*
+ * Two chains that we do not own affect our traffic, and each gets one rule. Docker drops traffic between networks, but
+ * evaluates DOCKER-USER first. A host firewall such as ufw would drop DNS queries and traffic from other nodes in
+ * INPUT. Both rules match only the connection mark, because matching by interface would break isolation between
+ * networks.
+ */
+/** Maintains the iptables rules that let our connections through the host's other firewalls. */
+final class AcceptRules {
+    private static final Logger LOG = LoggerFactory.getLogger(AcceptRules.class);
+    private static final String FORWARDED = "DOCKER-USER";
+    private static final String ISOLATION = "DOCKER-ISOLATION-STAGE-1";
+    private static final String INPUT = "INPUT";
+    private static final String FORWARD = "FORWARD";
+
+    private static final Pattern OF_ENGINE = Pattern.compile("(?m)^-A FORWARD .*-j (DOCKER\\S*)");
+
+    private static final Path LEGACY_TABLES = Path.of("/proc/net/ip_tables_names");
+    private static final Path LEGACY_IPV6 = Path.of("/proc/net/ip6_tables_names");
+    private static final List<String> RULE = List.of(
+            "-m",
+            "connmark",
+            "--mark",
+            ConnectionMark.text(ConnectionMark.OURS) + "/" + ConnectionMark.text(ConnectionMark.MASK),
+            "-j",
+            "ACCEPT");
+
+    private static final String LISTED = String.join(" ", RULE);
+
+    /** Neighbor solicitations and advertisements within a bridge. Connection tracking does not mark them. */
+    private static final List<List<String>> NEIGHBOURS = Stream.of("135", "136")
+            .map(type -> List.of(
+                    "-p", "icmpv6", "--icmpv6-type", type, "-m", "physdev", "--physdev-is-bridged", "-j", "ACCEPT"))
+            .toList();
+
+    private final List<HostProgram> variants;
+
+    AcceptRules(List<HostProgram> variants) {
+        this.variants = variants;
+    }
+
+    /** A host can have both nftables and legacy iptables rules, and a packet must pass both. */
+    static AcceptRules find() {
+        var current = HostProgram.find("iptables-nft").or(() -> HostProgram.find("iptables"));
+        return new AcceptRules(
+                Stream.concat(current.stream(), legacy().stream()).toList());
+    }
+
+    /** IPv6 has a separate rule set. */
+    static AcceptRules findIpv6() {
+        var current = HostProgram.find("ip6tables-nft").or(() -> HostProgram.find("ip6tables"));
+        return new AcceptRules(
+                Stream.concat(current.stream(), legacyIpv6().stream()).toList());
+    }
+
+    /** Returns ip6tables-legacy if the host has legacy IPv6 rules. */
+    static Optional<HostProgram> legacyIpv6() {
+        return hasLegacyRules(LEGACY_IPV6) ? HostProgram.find("ip6tables-legacy") : Optional.empty();
+    }
+
+    /** Returns iptables-legacy if the host has legacy rules. */
+    static Optional<HostProgram> legacy() {
+        return hasLegacyRules(LEGACY_TABLES) ? HostProgram.find("iptables-legacy") : Optional.empty();
+    }
+
+    /** Reads /proc, because running the legacy program would create its tables. */
+    private static boolean hasLegacyRules(Path tables) {
+        try {
+            return Files.exists(tables) && Files.readString(tables).contains("filter");
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    /**
+     * Restores missing rules.
+     *
+     * @return whether connections can pass between networks, which requires an engine whose firewall has a chain for
+     *     the rule
+     */
+    boolean hold() {
+        boolean forwarded = false;
+        boolean dropped = false;
+        for (var variant : variants) {
+            // When nothing is missing, this is the only process spawned.
+            var listed = list(variant);
+            var chains = new FilterChains(listed.orElse(""));
+            holdInput(variant, chains);
+            boolean room =
+                    listed.map(all -> all.contains("-N " + FORWARDED + "\n")).orElse(true);
+            boolean there = chains.rules(FORWARDED).contains(LISTED) || (room && hold(variant, FORWARDED));
+            var first = listed.isPresent() ? first(listed.get()) : first(variant);
+            if (there && first.equals(Optional.of(ISOLATION)) && putFirst(variant)) {
+                first = Optional.of(FORWARDED);
+            }
+            forwarded |= there && first.filter(FORWARDED::equals).isPresent();
+            dropped |= first.isPresent() && !first.get().equals(FORWARDED);
+        }
+        return forwarded && !dropped;
+    }
+
+    /**
+     * An engine restarted with live-restore leaves DOCKER-USER after its isolation chain until it next creates a
+     * network. This moves the chain back to the front as the engine would, atomically, so that no packet bypasses the
+     * operator's rules.
+     */
+    private static boolean putFirst(HostProgram iptables) {
+        var moved = "*filter\n-D %1$s -j %2$s\n-I %1$s -j %2$s\nCOMMIT\n".formatted(FORWARD, FORWARDED);
+        try {
+            var _ = iptables.beside("-restore").run(moved, "--noflush", "--wait=5");
+            LOG.info("the engine left {} after its own rules in {}; moved it back to the front", FORWARDED, FORWARD);
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    /** Returns empty if the table has rules that this program cannot list. Individual chains may still be readable. */
+    private static Optional<String> list(HostProgram iptables) {
+        try {
+            return Optional.of(iptables.list("--wait", "5", "-S")).filter(all -> all.contains("-P " + INPUT));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Rules that others insert before ours to block specific senders or ports, as fail2ban does, are intentional and
+     * stay in front. A rule that drops all traffic gets a copy of our rule directly before it. The original stays,
+     * because it could only be deleted by number, and that number may refer to another rule by then.
+     */
+    private static void holdInput(HostProgram iptables, FilterChains chains) {
+        int copies = Collections.frequency(chains.rules(INPUT), LISTED);
+        if (copies == 0) {
+            hold(iptables, INPUT);
+            return;
+        }
+        chains.barrier(INPUT, LISTED).ifPresent(number -> {
+            if (copies > 1 && !runs(iptables, "-D", INPUT, RULE)) {
+                return;
+            }
+            LOG.warn(
+                    "rule {} of INPUT would block traffic from other nodes and DNS queries; inserting the "
+                            + "stackctl rule before it",
+                    number);
+            var placed = new ArrayList<>(RULE);
+            placed.addFirst(Integer.toString(number));
+            var _ = runs(iptables, "-I", INPUT, placed);
+        });
+    }
+
+    /**
+     * Restores only the rules for forwarded traffic. For IPv6, DOCKER-USER exists only if the engine manages IPv6
+     * rules.
+     */
+    boolean holdForwarded() {
+        boolean all = true;
+        for (var variant : variants) {
+            for (var rule : NEIGHBOURS) {
+                var _ = hold(variant, FORWARDED, rule) || hold(variant, FORWARD, rule);
+            }
+            all &= hold(variant, FORWARDED) || hold(variant, FORWARD);
+        }
+        return all;
+    }
+
+    private static Optional<String> first(HostProgram iptables) {
+        try {
+            return first(iptables.run("", "--wait", "5", "-S", FORWARD));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the first of the engine's chains. An engine that has only partly switched to nftables leaves the
+     * DOCKER-USER chain of its previous run after its own chains, where it has no effect.
+     *
+     * @param rules the output of {@code iptables -S FORWARD}
+     */
+    static Optional<String> first(String rules) {
+        return OF_ENGINE.matcher(rules).results().map(jump -> jump.group(1)).findFirst();
+    }
+
+    private static boolean hold(HostProgram iptables, String chain) {
+        return hold(iptables, chain, RULE);
+    }
+
+    private static boolean hold(HostProgram iptables, String chain, List<String> rule) {
+        return runs(iptables, "-C", chain, rule) || runs(iptables, "-I", chain, rule);
+    }
+
+    void remove() {
+        for (var variant : variants) {
+            // INPUT may have a copy.
+            for (var chain : List.of(INPUT, INPUT, FORWARDED)) {
+                var _ = runs(variant, "-D", chain, RULE);
+            }
+        }
+    }
+
+    /** Removes the rules added by {@link #holdForwarded}. */
+    void removeForwarded() {
+        for (var variant : variants) {
+            for (var chain : List.of(FORWARDED, FORWARD)) {
+                var _ = runs(variant, "-D", chain, RULE);
+                NEIGHBOURS.forEach(rule -> runs(variant, "-D", chain, rule));
+            }
+        }
+    }
+
+    private static boolean runs(HostProgram iptables, String verb, String chain, List<String> rule) {
+        var words = new ArrayList<>(List.of("--wait", "5", verb, chain));
+        words.addAll(rule);
+        try {
+            var _ = iptables.run("", words.toArray(String[]::new));
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.cluster.Table;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Subnet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The firewall rules for one network on this node.
+ *
+ * @param name the bridge's name
+ * @param gateway the bridge's address, to which containers send DNS queries
+ * @param internal whether containers can reach only each other
+ * @param joined the address range of local standalone containers; they query the engine's resolver, which forwards to
+ *     the host's resolvers
+ * @param services the task addresses behind each virtual IP, on any node; a virtual IP without tasks rejects
+ *     connections immediately
+ * @param starting the exceptions to that rejection, by virtual IP
+ */
+public record BridgeRules(
+        String name,
+        Ipv4Address gateway,
+        boolean internal,
+        Optional<Subnet> joined,
+        Table<Ipv4Address, List<Ipv4Address>> services,
+        Table<Ipv4Address, StartingTasks<Ipv4Address>> starting) {
+    /** Creates rules without starting tasks. */
+    public BridgeRules(
+            String name,
+            Ipv4Address gateway,
+            boolean internal,
+            Optional<Subnet> joined,
+            Table<Ipv4Address, List<Ipv4Address>> services) {
+        this(name, gateway, internal, joined, services, Table.empty());
+    }
+
+    /** Creates rules for a network that is not attachable. */
+    public BridgeRules(
+            String name, Ipv4Address gateway, boolean internal, Table<Ipv4Address, List<Ipv4Address>> services) {
+        this(name, gateway, internal, Optional.empty(), services);
+    }
+}

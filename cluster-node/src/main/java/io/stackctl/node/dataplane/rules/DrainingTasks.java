@@ -1,0 +1,70 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.cluster.Table;
+import io.stackctl.node.dataplane.tunnel.Inet;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Address;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds local tasks that are draining: the rules no longer route clients to them, except possibly connections that
+ * other nodes forward.
+ */
+final class DrainingTasks {
+    private DrainingTasks() {}
+
+    static List<InetAddress> between(NodeRules before, NodeRules after) {
+        var left = new TreeSet<>(targets(before, PortRules::asked).toList());
+        for (var bridge : before.bridges()) {
+            var now = after.bridges().stream()
+                    .filter(other -> other.name().equals(bridge.name()))
+                    .findFirst();
+            bridge.services()
+                    .forEachChange(
+                            now.map(BridgeRules::services).orElse(Table.empty()),
+                            (service, tasks) -> bridge.services().get(service).stream()
+                                    .flatMap(List::stream)
+                                    .filter(task -> !tasks.contains(task))
+                                    .forEach(left::add),
+                            service -> bridge.services().get(service).ifPresent(left::addAll));
+        }
+        // Other nodes may forward connections to the task until it is stopped. When that ends, the task is reported
+        // again.
+        var passed = targets(before, PortRules::passed).collect(Collectors.toSet());
+        targets(after, PortRules::passed).forEach(passed::remove);
+        left.addAll(passed);
+        targets(after, PortRules::asked).forEach(left::remove);
+        left.retainAll(after.tasks());
+        // Scan all services only if a local task was removed from some rule.
+        if (!left.isEmpty()) {
+            after.bridges().forEach(bridge -> bridge.services().forEach((_, tasks) -> tasks.forEach(left::remove)));
+        }
+        return left.stream().map(Inet::of).toList();
+    }
+
+    private static Stream<Ipv4Address> targets(NodeRules rules, Function<PortRules, List<Target>> which) {
+        return rules.ports().stream()
+                .flatMap(port -> which.apply(port).stream())
+                .map(Target::address);
+    }
+
+    static List<InetAddress> between(Ipv6Rules before, Ipv6Rules after) {
+        var left = new TreeSet<>(
+                led(before).filter(task -> after.tasks().contains(task)).toList());
+        led(after).forEach(left::remove);
+        return left.stream().map(Inet::of).toList();
+    }
+
+    private static Stream<Ipv6Address> led(Ipv6Rules rules) {
+        return Stream.concat(
+                rules.bridges().stream()
+                        .flatMap(bridge -> bridge.services().values().stream())
+                        .flatMap(List::stream),
+                rules.ports().stream().flatMap(port -> port.tasks().stream()).map(Ipv6Port.Target::address));
+    }
+}

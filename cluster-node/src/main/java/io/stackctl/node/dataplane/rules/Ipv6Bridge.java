@@ -1,0 +1,34 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.cluster.Table;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv6Address;
+import io.stackctl.spec.Ipv6Subnet;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/**
+ * A network with IPv6 addresses on this node.
+ *
+ * @param name the bridge's name
+ * @param internal whether containers can reach only each other
+ * @param services the task addresses behind each virtual IP; a virtual IP without tasks rejects connections immediately
+ * @param starting the exceptions to that rejection, by virtual IP
+ */
+public record Ipv6Bridge(
+        String name,
+        Ipv6Subnet subnet,
+        boolean internal,
+        SortedMap<Ipv6Address, List<Ipv6Address>> services,
+        Table<Ipv6Address, StartingTasks<Ipv6Address>> starting) {
+    /** Creates a bridge without starting tasks. */
+    public Ipv6Bridge(
+            String name, Ipv6Subnet subnet, boolean internal, SortedMap<Ipv6Address, List<Ipv6Address>> services) {
+        this(name, subnet, internal, services, Table.empty());
+    }
+
+    public Ipv6Bridge {
+        services = Immutable.sorted((Map<Ipv6Address, List<Ipv6Address>>) services);
+    }
+}

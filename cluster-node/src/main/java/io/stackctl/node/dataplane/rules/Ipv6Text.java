@@ -1,0 +1,155 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.cluster.Table;
+import io.stackctl.node.dataplane.tunnel.ConnectionMark;
+import io.stackctl.spec.Ipv6Address;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/*
+ * The hooks match those of the IPv4 table, minus forwarding between nodes, plus one for isolation. Engines isolate
+ * their networks for IPv4, but older engines do not for IPv6. So this table isolates them, and gives allowed traffic
+ * the mark that other firewalls accept.
+ */
+/** Renders the IPv6 table in nftables syntax. */
+final class Ipv6Text {
+    static final String FAMILY = "ip6";
+
+    /** The set of the node's own bridges that have IPv6 addresses. */
+    private static final String BRIDGES = TableText.BRIDGES;
+
+    private static final String OURS = ConnectionMark.text(ConnectionMark.OURS);
+
+    /** The mark of connections within a network. */
+    private static final String WITHIN = ConnectionMark.text(ConnectionMark.OURS | 1);
+
+    /**
+     * The mark of connections to published ports that are masqueraded with the host's address. This covers connections
+     * from containers, because newer engines block traffic to a container from another network, and connections to
+     * tasks on other nodes, whose responses must return through this node.
+     */
+    private static final String MASKED = ConnectionMark.text(ConnectionMark.OURS | 2);
+
+    private static final String FRAME = """
+             set bridges { type ifname; }
+             set within { type ifname . ifname; }
+             set internal { type ifname; }
+             set containers { type ifname; }
+             set subnets { type ipv6_addr; flags interval; }
+             set addresses { type ipv6_addr; }
+             set selves { type ipv6_addr . ipv6_addr; }
+             set held { type inet_proto . inet_service; }
+             map services { type ifname . ipv6_addr : verdict; }
+             map ports { type inet_proto . inet_service : verdict; }
+             chain asked { type nat hook prerouting priority -110; policy accept;
+              iifname . ip6 daddr vmap @services
+              ip6 daddr @addresses return
+              iifname @internal return
+              fib daddr type local meta l4proto . th dport vmap @ports
+             }
+             chain refused { type filter hook input priority -10; policy accept;
+              ip6 daddr @addresses meta l4proto tcp reject with tcp reset
+              ip6 daddr @addresses meta l4proto udp reject
+              iifname @internal meta l4proto tcp meta l4proto . th dport @held reject with tcp reset
+              iifname @internal meta l4proto . th dport @held reject
+             }
+             chain fitted { type filter hook forward priority -150; policy accept;
+              oifname @bridges tcp flags syn tcp option maxseg size set rt mtu
+             }
+             chain apart { type filter hook forward priority -10; policy accept;
+              iifname . oifname @within ct mark set %s accept
+              ct state established,related accept
+              ct mark %s iifname @containers ct mark set %s accept
+              ct status dnat accept
+              oifname @bridges counter drop
+              iifname @internal counter drop
+              iifname @bridges oifname @containers counter drop
+             }
+             chain answered { type nat hook postrouting priority 90; policy accept;
+              ip6 saddr . ip6 daddr @selves masquerade
+              ct mark %s masquerade
+              ip6 saddr @subnets oifname != @bridges masquerade
+             }
+            """.formatted(WITHIN, OURS, MASKED, MASKED);
+
+    private static final String PATIENT = """
+             ct timeout patient { protocol tcp; l3proto ip6; policy = { established: 432000, close_wait: 43200, fin_wait: 43200 }; }
+            """;
+
+    private final String first;
+    private final TreeMap<String, Table<String, String>> elements = new TreeMap<>();
+    private Table<String, RoundRobinRule> spreads = Table.empty();
+
+    private Ipv6Text(boolean patient) {
+        this.first = patient ? "ct timeout set \"patient\"" : "";
+    }
+
+    /**
+     * Renders the whole table.
+     *
+     * @param table the table's name
+     * @param patient whether the kernel supports per-connection timeouts
+     */
+    static Ruleset of(String table, Ipv6Rules rules, boolean patient) {
+        var text = new Ipv6Text(patient);
+        text.networks(rules);
+        rules.bridges().forEach(text::services);
+        rules.ports().forEach(text::port);
+        return new Ruleset(FAMILY, table, (patient ? PATIENT : "") + FRAME, text.spreads, text.elements);
+    }
+
+    private void networks(Ipv6Rules rules) {
+        for (var bridge : rules.bridges()) {
+            var name = quoted(bridge.name());
+            put(BRIDGES, name, "");
+            put("within", name + " . " + name, "");
+            put("subnets", bridge.subnet().toString(), "");
+            if (bridge.internal()) {
+                put("internal", name, "");
+            }
+        }
+        putAll("containers", rules.guests().stream().map(Ipv6Text::quoted).toList());
+        putAll("held", rules.held());
+        putAll("selves", rules.tasks().stream().map(task -> task + " . " + task).toList());
+    }
+
+    private void services(Ipv6Bridge bridge) {
+        bridge.services().forEach((service, tasks) -> {
+            put("addresses", service.toString(), "");
+            var spread = tasks.isEmpty()
+                    ? bridge.starting().get(service).map(starting -> starting.spread(FAMILY, first))
+                    : Optional.of(new RoundRobinRule(first, tasks));
+            if (spread.isPresent()) {
+                put("services", quoted(bridge.name()) + " . " + service, "goto " + chain(service));
+                spreads = spreads.with(chain(service), spread.get());
+            }
+        });
+    }
+
+    private void port(Ipv6Port port) {
+        var chain = "asked-" + port.protocol() + "-" + port.number();
+        var mark = port.elsewhere() ? MASKED : OURS;
+        put("ports", port.protocol() + " . " + port.number(), "goto " + chain);
+        spreads = spreads.with(
+                chain,
+                new RoundRobinRule(first + " ct mark set " + mark + " meta l4proto " + port.protocol(), port.tasks()));
+    }
+
+    private void put(String set, String element, String value) {
+        elements.merge(set, Table.<String, String>empty().with(element, value), (all, _) -> all.with(element, value));
+    }
+
+    private void putAll(String set, Collection<String> all) {
+        all.forEach(element -> put(set, element, ""));
+    }
+
+    /** Chain names cannot contain colons. */
+    private static String chain(Ipv6Address service) {
+        return "service-" + service.toString().replace(':', '-');
+    }
+
+    private static String quoted(String device) {
+        return '"' + device + '"';
+    }
+}

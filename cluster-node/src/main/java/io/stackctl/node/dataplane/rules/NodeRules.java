@@ -1,0 +1,45 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/**
+ * The desired contents of the node's table.
+ *
+ * @param ways empty if no other node forwards traffic to this node
+ * @param guests all engine networks on this node, whether or not stackctl manages them
+ * @param bridges the cluster's networks on this node
+ * @param resolver the resolver's port, to which port 53 of each gateway is redirected; 0 if the resolver listens on
+ *     port 53 itself
+ * @param tasks the addresses of local tasks
+ * @param marked whether the engine allows only packets with our mark
+ */
+public record NodeRules(
+        Optional<OverlayPaths> ways,
+        SortedSet<GuestNetwork> guests,
+        List<BridgeRules> bridges,
+        int resolver,
+        List<PortRules> ports,
+        SortedSet<Ipv4Address> tasks,
+        boolean marked) {
+    public NodeRules {
+        guests = Immutable.sorted(guests);
+        bridges = List.copyOf(bridges);
+        ports = List.copyOf(ports);
+        tasks = Immutable.sorted(tasks);
+    }
+
+    /** Creates rules for an engine whose firewall has our accept rule. */
+    public NodeRules(
+            Optional<OverlayPaths> ways,
+            SortedSet<GuestNetwork> guests,
+            List<BridgeRules> bridges,
+            int resolver,
+            List<PortRules> ports,
+            SortedSet<Ipv4Address> tasks) {
+        this(ways, guests, bridges, resolver, ports, tasks, false);
+    }
+}

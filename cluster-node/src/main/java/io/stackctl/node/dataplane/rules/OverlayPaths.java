@@ -1,0 +1,35 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.cluster.ClusterSettings;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+
+/**
+ * The network paths between this node and the other nodes.
+ *
+ * @param port the UDP port on which every node receives overlay traffic
+ * @param own this node's transit address, to which other nodes forward connections to published ports
+ * @param nodes the source address of each node's packets by transit address, including this node
+ * @param wireguardPort the UDP port on which every node receives traffic of encrypted networks
+ * @param encrypted the VXLAN IDs whose packets are genuine only if they arrive through WireGuard
+ */
+public record OverlayPaths(
+        int port,
+        Ipv4Address own,
+        SortedMap<Ipv4Address, Ipv4Address> nodes,
+        int wireguardPort,
+        SortedSet<Integer> encrypted) {
+    /** Creates paths without encrypted networks. */
+    public OverlayPaths(int port, Ipv4Address own, SortedMap<Ipv4Address, Ipv4Address> nodes) {
+        this(port, own, nodes, ClusterSettings.WIREGUARD_PORT, Collections.emptySortedSet());
+    }
+
+    public OverlayPaths {
+        encrypted = Immutable.sorted(encrypted);
+        nodes = Immutable.sorted((Map<Ipv4Address, Ipv4Address>) nodes);
+    }
+}

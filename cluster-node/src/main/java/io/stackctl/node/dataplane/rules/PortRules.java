@@ -1,0 +1,45 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.spec.Ipv4Address;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The firewall rules for one published port.
+ *
+ * @param protocol {@code tcp} or {@code udp}
+ * @param host the only local address on which the port is open; empty means all addresses
+ * @param held whether the daemon has bound the port; if another process has, its traffic is left alone
+ * @param asked the targets for client connections to this node: local tasks, and other nodes once per task. If empty,
+ *     connections reach the daemon's socket
+ * @param transit the port on this node's transit address to which other nodes forward connections
+ * @param passed the targets for connections that other nodes forward: local tasks, or other nodes as in {@code asked}
+ * @param waiting virtual IPs, each with a port, whose connections the daemon's socket holds while they have no task
+ */
+public record PortRules(
+        String protocol,
+        Optional<Ipv4Address> host,
+        int number,
+        boolean held,
+        List<Target> asked,
+        int transit,
+        List<Target> passed,
+        List<Target> waiting) {
+    public PortRules {
+        asked = held ? List.copyOf(asked) : List.of();
+        passed = List.copyOf(passed);
+        waiting = held ? List.copyOf(waiting) : List.of();
+    }
+
+    /** Creates rules for a service whose virtual IPs reject connections while no task is serving. */
+    public PortRules(
+            String protocol,
+            Optional<Ipv4Address> host,
+            int number,
+            boolean held,
+            List<Target> asked,
+            int transit,
+            List<Target> passed) {
+        this(protocol, host, number, held, asked, transit, passed, List.of());
+    }
+}

@@ -1,0 +1,39 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.spec.Ipv4Address;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The addresses at which external clients reach this host. They are looked up once, on first use. */
+final class PublishedHostAddresses implements Supplier<List<Ipv4Address>> {
+    private final List<BridgeRules> bridges;
+    private Optional<List<Ipv4Address>> found = Optional.empty();
+
+    /** {@code bridges} are our bridges, which are excluded because they carry the virtual IPs. */
+    PublishedHostAddresses(List<BridgeRules> bridges) {
+        this.bridges = bridges;
+    }
+
+    @Override
+    public List<Ipv4Address> get() {
+        found = found.or(() -> Optional.of(look()));
+        return found.orElseThrow();
+    }
+
+    private List<Ipv4Address> look() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .filter(face ->
+                            bridges.stream().noneMatch(bridge -> bridge.name().equals(face.getName())))
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(address -> !address.isLoopbackAddress())
+                    .flatMap(address -> Ipv4Address.parse(address.getHostAddress()).stream())
+                    .toList();
+        } catch (SocketException none) {
+            return List.of();
+        }
+    }
+}

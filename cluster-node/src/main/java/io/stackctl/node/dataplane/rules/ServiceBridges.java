@@ -1,0 +1,137 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.cluster.Table;
+import io.stackctl.node.dataplane.tunnel.HostProgram;
+import io.stackctl.spec.Ipv4Address;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Assigns each network's virtual IPs to its bridge, so that traffic to a virtual IP reaches this node, where the table
+ * routes it to a task.
+ */
+final class ServiceBridges {
+    private static final Path INTERFACES = Path.of("/sys/class/net");
+
+    /** Matches a single-host address in the output of {@code ip -oneline address show}. */
+    private static final Pattern SINGLE =
+            Pattern.compile("(?m)^\\d+: (\\S+)\\s+inet (\\d+\\.\\d+\\.\\d+\\.\\d+)(?:/32)?\\s");
+
+    private final HostProgram ip;
+    private final Map<String, Known> known = new HashMap<>();
+
+    /** The state of a bridge. A recreated bridge has a different interface index. */
+    private record Known(String number, Table<Ipv4Address, List<Ipv4Address>> services, SortedSet<String> ports) {}
+
+    ServiceBridges(HostProgram ip) {
+        this.ip = ip;
+    }
+
+    /** Skips bridges that the engine has not created yet. The code that creates a bridge calls this again. */
+    synchronized void follow(List<BridgeRules> bridges) throws IOException {
+        var lines = new ArrayList<String>();
+        var next = new HashMap<String, Known>();
+        for (var bridge : bridges) {
+            var folder = INTERFACES.resolve(bridge.name());
+            if (Files.isDirectory(folder.resolve("bridge"))) {
+                BridgeFilter.switchOn(ip, folder, "nf_call_iptables");
+                next.put(bridge.name(), follow(bridge, folder, lines));
+            }
+        }
+        known.clear();
+        ip.doAll(lines);
+        known.putAll(next);
+    }
+
+    /** Finds bridges that have lost addresses, so that the next {@link #follow} restores them. */
+    void check() throws IOException {
+        if (hasAddresses()) {
+            // Runs without the lock so that updates are not blocked. A concurrent update only causes its bridge to be
+            // read again.
+            forgetIncomplete(SINGLE.matcher(ip.list("-oneline", "-4", "address", "show"))
+                    .results()
+                    .map(line -> line.group(1) + " " + line.group(2))
+                    .collect(Collectors.toSet()));
+        }
+    }
+
+    private synchronized boolean hasAddresses() {
+        return known.values().stream().anyMatch(bridge -> !bridge.services().isEmpty());
+    }
+
+    /** Each element of {@code there} is a bridge name followed by an address. */
+    private synchronized void forgetIncomplete(Set<String> there) {
+        known.entrySet()
+                .removeIf(bridge -> !bridge.getValue()
+                        .services()
+                        .keys()
+                        .allMatch(address -> there.contains(bridge.getKey() + " " + address)));
+    }
+
+    private Known follow(BridgeRules bridge, Path folder, List<String> lines) throws IOException {
+        var number = Files.readString(folder.resolve("ifindex"));
+        var same = Optional.ofNullable(known.get(bridge.name()))
+                .filter(before -> before.number().equals(number));
+        var there = same.isPresent() ? same.get().services() : read(bridge.name());
+        there.forEachChange(
+                bridge.services(),
+                (address, _) -> {
+                    if (!there.contains(address)) {
+                        lines.add("address replace " + address + "/32 dev " + bridge.name());
+                    }
+                },
+                address -> lines.add("address del " + address + "/32 dev " + bridge.name()));
+        var ports = letTasksReachThemselves(folder, same.map(Known::ports).orElse(Collections.emptySortedSet()));
+        return new Known(number, bridge.services(), ports);
+    }
+
+    private Table<Ipv4Address, List<Ipv4Address>> read(String bridge) throws IOException {
+        var found = Table.<Ipv4Address, List<Ipv4Address>>empty();
+        var lines = SINGLE.matcher(ip.run("", "-oneline", "-4", "address", "show", "dev", bridge));
+        while (lines.find()) {
+            var address = Ipv4Address.parse(lines.group(2));
+            found = address.isPresent() ? found.with(address.get(), List.of()) : found;
+        }
+        return found;
+    }
+
+    /**
+     * Enables hairpin mode, because traffic from a task to its own service's virtual IP may return through the same
+     * bridge port.
+     *
+     * @param done the ports already configured; every new port has a random name
+     * @return the current ports
+     */
+    private SortedSet<String> letTasksReachThemselves(Path bridge, SortedSet<String> done) throws IOException {
+        var there = new TreeSet<String>();
+        try (var ports = Files.newDirectoryStream(bridge.resolve("brif"), "veth*")) {
+            for (var port : ports) {
+                var name = String.valueOf(port.getFileName());
+                try {
+                    if (!done.contains(name)) {
+                        BridgeFilter.enableHairpin(ip, port);
+                    }
+                    there.add(name);
+                } catch (IOException failure) {
+                    // The port disappears when its container exits.
+                    if (Files.exists(port)) {
+                        throw failure;
+                    }
+                }
+            }
+        }
+        return there;
+    }
+}

@@ -1,0 +1,62 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.cluster.NodeId;
+import io.stackctl.node.dataplane.tunnel.HostProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Names and finds the tables on this host. Every current or former node on the host has its own table. */
+final class TableNames {
+    private static final String PREFIX = "stackctl-";
+    private static final int ID_MOST = 12;
+    private static final Pattern TABLE = Pattern.compile("(?m)^table ip (" + PREFIX + "\\S+)$");
+    private static final Pattern QUOTED = Pattern.compile("\"([^\"/]+)\"");
+    private static final Path INTERFACES = Path.of("/sys/class/net");
+
+    private final HostProgram nft;
+
+    TableNames(HostProgram nft) {
+        this.nft = nft;
+    }
+
+    static String of(NodeId node) {
+        return PREFIX + node.value().substring(0, Math.min(ID_MOST, node.value().length()));
+    }
+
+    static boolean isOurs(String table) {
+        return table.startsWith(PREFIX);
+    }
+
+    List<String> all() throws IOException {
+        return TABLE.matcher(nft.run("", "list", "tables", "ip"))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    /**
+     * Removes the tables of nodes whose bridges are gone, so that rules from before the host lost its disk route no
+     * traffic.
+     */
+    void removeAbandoned(String own) throws IOException {
+        for (var table : all()) {
+            if (!table.equals(own) && !hasBridge(table)) {
+                var _ = nft.run(Ruleset.removal(table), "-f", "-");
+                Ipv6Table.remove(nft, table);
+            }
+        }
+    }
+
+    private boolean hasBridge(String table) {
+        try {
+            return QUOTED.matcher(nft.run("", "list", "set", "ip", table, TableText.BRIDGES))
+                    .results()
+                    .anyMatch(bridge -> Files.exists(INTERFACES.resolve(bridge.group(1))));
+        } catch (IOException goneMeanwhile) {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,266 @@
+package io.stackctl.node.dataplane.rules;
+
+import io.stackctl.cluster.Vxlan;
+import io.stackctl.node.agent.probe.ProbeLimits;
+import io.stackctl.node.dataplane.tunnel.ConnectionMark;
+import io.stackctl.node.dataplane.tunnel.HardwareAddress;
+import io.stackctl.node.dataplane.tunnel.Tunnels;
+import io.stackctl.spec.Ipv4Address;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/*
+ * Hook order: zoned -300, connection tracking -200, guard -150, returned -120, asked -110, Docker's own NAT -100. A
+ * client connection to a published port on this node gets our ConnectionMark. A connection forwarded by another node
+ * gets the mark plus that node's number, which routes responses back to that node, so the task sees the client's
+ * address. The same mark lets our traffic, and only ours, through Docker's FORWARD chain and INPUT. Connections from
+ * this node itself are left to the daemon's sockets, so no rule here handles loopback addresses.
+ */
+/** Renders the hooks and sets of a node's table in nftables syntax. */
+final class TableText {
+    /** The chain that is created last. */
+    static final String LAST = "answered";
+
+    /** The set of the node's own bridges. */
+    static final String BRIDGES = "bridges";
+
+    private static final String OURS = "ct mark and 0xffff0000 == " + ConnectionMark.text(ConnectionMark.OURS);
+
+    private static final String SETS = """
+             set nodes { type ipv4_addr; }
+             set transits { type ipv4_addr; }
+             set containers { type ifname; }
+             set guests { type ipv4_addr; flags interval; auto-merge; }
+             set bridges { type ifname; }
+             set internal { type ifname; }
+             set gateways { type ipv4_addr; }
+             set joined { type ipv4_addr; flags interval; }
+             set addresses { type ipv4_addr; }
+             set selves { type ipv4_addr . ipv4_addr; }
+             set held { type inet_proto . inet_service; }
+             map services { type ifname . ipv4_addr : verdict; }
+             map bound { type ipv4_addr . inet_proto . inet_service : verdict; }
+             map ports { type inet_proto . inet_service : verdict; }
+             map passed { type inet_proto . inet_service : verdict; }
+             map waiting { type ipv4_addr . inet_service : inet_service; }
+            """;
+
+    /** Long timeouts, so that half-closed and long-idle connections are not dropped from connection tracking. */
+    private static final String PATIENT = """
+             ct timeout patient { protocol tcp; l3proto ip; policy = { established: 432000, close_wait: 43200, fin_wait: 43200 }; }
+            """;
+
+    static final String BE_PATIENT = "ct timeout set \"patient\"";
+
+    private final String transit;
+    private final NodeRules rules;
+    private final boolean patient;
+
+    /**
+     * @param transit the interface over which nodes forward connections
+     * @param patient whether the kernel supports per-connection timeouts
+     */
+    private TableText(String transit, NodeRules rules, boolean patient) {
+        this.transit = transit;
+        this.rules = rules;
+        this.patient = patient;
+    }
+
+    /** Renders the hooks and sets. {@link TableContent} adds everything that depends on services and tasks. */
+    static String frame(String transit, NodeRules rules, boolean patient) {
+        return new TableText(transit, rules, patient).frame();
+    }
+
+    private String frame() {
+        var ways = rules.ways();
+        return (patient ? PATIENT : "")
+                + SETS
+                + ways.map(this::between).orElse("")
+                + chain("asked", "nat hook prerouting priority -110", asked())
+                + chain("refused", "filter hook input priority -10", refused())
+                + chain("unheard", "filter hook output priority -150", unheard())
+                + (patient ? chain("proxied", "filter hook output priority -150", proxied()) : "")
+                + chain(
+                        "fitted",
+                        "filter hook forward priority -150",
+                        List.of(
+                                "oifname @bridges tcp flags syn tcp option maxseg size set rt mtu",
+                                "oifname \"" + transit + "\" tcp flags syn tcp option maxseg size set rt mtu"))
+                + (rules.marked()
+                        ? chain(
+                                "marked",
+                                "filter hook forward priority -120",
+                                List.of(OURS + " meta mark set " + ConnectionMark.text(ConnectionMark.OURS)))
+                        : "")
+                + chain(LAST, "nat hook postrouting priority 90", answered());
+    }
+
+    private static String chain(String name, String type, List<String> lines) {
+        return " chain " + name + " { type " + type + "; policy accept;\n"
+                + lines.stream().map(line -> "  " + line + "\n").collect(Collectors.joining())
+                + " }\n";
+    }
+
+    /**
+     * Renders the chains that guard traffic between nodes and route responses back to the node that the client
+     * contacted.
+     */
+    private String between(OverlayPaths ways) {
+        var others = ways.nodes().keySet().stream()
+                .filter(node -> !node.equals(ways.own()))
+                .toList();
+        var zone = others.isEmpty()
+                ? List.<String>of()
+                : List.of("iifname \"%s\" ct original zone set ether saddr map { %s }"
+                        .formatted(transit, byNode(others, node -> Integer.toString(ConnectionMark.number(node)))));
+        var taken = others.isEmpty()
+                ? "drop"
+                : "ip daddr %s ct mark set ether saddr map { %s } accept"
+                        .formatted(ways.own(), byNode(others, node -> ConnectionMark.text(ConnectionMark.of(node))));
+        var back = OURS + " ct mark and " + ConnectionMark.text(~ConnectionMark.MASK) + " != 0 meta mark set ct mark";
+        // Packets of encrypted networks must use WireGuard, whatever happens to the host's interfaces.
+        var open = ways.encrypted().isEmpty()
+                ? ""
+                : "name != \"%s\" udp dport %d @th,96,24 { %s } counter drop"
+                        .formatted(
+                                Tunnels.WIREGUARD,
+                                ways.port(),
+                                ways.encrypted().stream()
+                                        .map(ConnectionMark::text)
+                                        .collect(Collectors.joining(", ")));
+        // WireGuard authenticates senders itself, so let its packets through a firewall that blocks the port.
+        var wireguard = ways.encrypted().isEmpty()
+                ? ""
+                : "udp dport %d fib daddr type local ip saddr @nodes ct mark set %s"
+                        .formatted(ways.wireguardPort(), ConnectionMark.text(ConnectionMark.OURS));
+        return """
+                 chain tunnel {
+                  ip daddr != @nodes fib daddr type != local return
+                  iifname @containers counter drop
+                  fib daddr type != local return
+                """
+                + (open.isEmpty() ? "" : "  iif%s\n".formatted(open))
+                + """
+                  ip saddr @nodes ct mark set %s accept
+                  counter drop
+                 }
+                """.formatted(ConnectionMark.text(ConnectionMark.OURS))
+                + chain("zoned", "filter hook prerouting priority -300", zone)
+                + chain(
+                        "guard",
+                        "filter hook prerouting priority -150",
+                        lines(
+                                "ct direction reply accept",
+                                "iifname \"" + transit + "\" " + taken,
+                                "iifname \"" + transit + "\" counter drop",
+                                "iifname != \"lo\" ip daddr @transits counter drop",
+                                "iifname != \"lo\" ip saddr @transits counter drop",
+                                wireguard,
+                                // Docker's swarm mode may run alongside; it uses lower VXLAN IDs on the same port.
+                                "udp dport %d @th,96,24 %s-%s jump tunnel"
+                                        .formatted(
+                                                ways.port(),
+                                                ConnectionMark.text(Vxlan.FIRST),
+                                                ConnectionMark.text(Vxlan.TRANSIT))))
+                // Runs after the host's rules, which may restore connection marks; on packets to the task, the mark
+                // would route them back.
+                + chain(
+                        "returned",
+                        "filter hook prerouting priority -120",
+                        List.of("iifname \"" + transit + "\" meta mark set 0", "ct direction reply " + back))
+                + chain("back", "route hook output priority -150", List.of("ct direction reply " + back))
+                // Otherwise the mark would route the encapsulated packet into the tunnel again.
+                + chain(
+                        "sent",
+                        "filter hook postrouting priority 0",
+                        lines(
+                                open.isEmpty() ? "" : "fib saddr type local oif" + open,
+                                "oifname \"" + transit + "\" meta mark set 0"));
+    }
+
+    private static String byNode(List<Ipv4Address> nodes, Function<Ipv4Address, String> value) {
+        return nodes.stream()
+                .map(node -> HardwareAddress.of(node) + " : " + value.apply(node))
+                .collect(Collectors.joining(", "));
+    }
+
+    private List<String> asked() {
+        var resolver = rules.resolver() == 0
+                ? ""
+                : "ip daddr @gateways meta l4proto { tcp, udp } th dport 53 ct mark set %s dnat to :%d"
+                        .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolver());
+        // For standalone containers, the engine resolves local names and forwards other queries on their behalf. Our
+        // resolver handles both.
+        var asksEngine = rules.resolver() == 0
+                ? ""
+                : "ip saddr @joined meta l4proto { tcp, udp } th dport 53 ct mark set %s redirect to :%d"
+                        .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolver());
+        return lines(
+                "iifname \"" + transit + "\" meta l4proto . th dport vmap @passed",
+                "iifname \"" + transit + "\" return",
+                "iifname . ip daddr vmap @services",
+                // No task is serving, so the published port's socket holds the connection.
+                patient ? "ip daddr @addresses " + BE_PATIENT : "",
+                "ip daddr @addresses meta l4proto tcp ct mark set " + ConnectionMark.text(ConnectionMark.OURS)
+                        + " redirect to :ip daddr . tcp dport map @waiting",
+                resolver,
+                asksEngine,
+                "ip daddr @addresses return",
+                "iifname @internal return",
+                "ip daddr . meta l4proto . th dport vmap @bound",
+                "fib daddr type local meta l4proto . th dport vmap @ports");
+    }
+
+    private List<String> refused() {
+        return lines(
+                "iifname \"" + transit + "\" ct state established,related accept",
+                // The proxy takes these when the engine blocks forwarding to tasks.
+                "iifname \"" + transit + "\" ct status dnat accept",
+                // Connectivity probes between nodes.
+                "iifname \"" + transit + "\" meta l4proto { tcp, udp } th dport " + ProbeLimits.PORT + " accept",
+                "iifname \"" + transit + "\" meta l4proto tcp reject with tcp reset",
+                "iifname \"" + transit + "\" reject",
+                "ip daddr @addresses meta l4proto tcp reject with tcp reset",
+                "ip daddr @addresses meta l4proto udp reject",
+                // The socket holds the connection for the service, even on an internal network.
+                "ct original ip daddr @addresses ct status dnat accept",
+                "iifname @internal meta l4proto tcp meta l4proto . th dport @held reject with tcp reset",
+                "iifname @internal meta l4proto . th dport @held reject");
+    }
+
+    /**
+     * Extends the timeouts of the proxy's own connections, because a late response on an expired entry would be
+     * rejected as unsolicited.
+     */
+    private List<String> proxied() {
+        return List.of(
+                "ct state new oifname \"" + transit + "\" " + BE_PATIENT,
+                "ct state new oifname @bridges " + BE_PATIENT);
+    }
+
+    /**
+     * Drops ICMP port unreachable from the resolver's port. While the daemon restarts, a DNS client retries after a
+     * timeout but gives up if it is refused.
+     */
+    private List<String> unheard() {
+        return rules.resolver() == 0
+                ? List.of()
+                : List.of("ip saddr @gateways icmp type destination-unreachable icmp code port-unreachable @th,240,16 "
+                        + rules.resolver() + " drop");
+    }
+
+    /** Masquerades connections whose responses would otherwise not return through this node. */
+    private List<String> answered() {
+        return lines(
+                "ip saddr . ip daddr @selves masquerade",
+                "ct mark and 0xffff0000 != " + ConnectionMark.text(ConnectionMark.OURS) + " return",
+                "oifname \"" + transit + "\" ip saddr @nodes masquerade",
+                "ip saddr @guests masquerade",
+                "oifname @internal masquerade");
+    }
+
+    private static List<String> lines(String... lines) {
+        return List.of(lines).stream().filter(line -> !line.isEmpty()).toList();
+    }
+}

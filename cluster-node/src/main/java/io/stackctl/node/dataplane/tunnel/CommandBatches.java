@@ -1,0 +1,76 @@
+package io.stackctl.node.dataplane.tunnel;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Runs {@code ip} or {@code bridge} commands in batches. */
+final class CommandBatches {
+    /** Captures the number of a failed command, counted from the start of the process. */
+    private static final Pattern FAILED = Pattern.compile("Command failed -:(\\d{1,9})");
+
+    /** A batch of this size completes quickly. */
+    private static final int COMMANDS_MOST = 1000;
+
+    private final Coprocess process;
+    private final InterfaceNumbers interfaces;
+
+    /** {@code program} is the command line. For the durations, see {@link Coprocess}. */
+    CommandBatches(List<String> program, Duration limit, Duration idle, InterfaceNumbers interfaces) {
+        this.interfaces = interfaces;
+        this.process = new Coprocess(
+                Stream.concat(program.stream(), Stream.of("-force", "-batch", "-"))
+                        .toList(),
+                limit,
+                idle);
+    }
+
+    /** A failed command and the program's error message. */
+    record Failure(String command, String words) {}
+
+    /**
+     * Runs every command. A failed command does not affect the others.
+     *
+     * @throws IOException if the program is missing, exits or hangs; it is then unknown which commands ran
+     */
+    synchronized List<Failure> run(List<String> commands) throws IOException {
+        var failures = new ArrayList<Failure>();
+        for (int from = 0; from < commands.size(); from += COMMANDS_MOST) {
+            var some = commands.subList(from, Math.min(commands.size(), from + COMMANDS_MOST));
+            if (!interfaces.stayIn(some)) {
+                // The process caches interface indexes and would use stale ones.
+                process.end();
+            }
+            failures.addAll(failures(some, process.ask(some)));
+        }
+        return failures;
+    }
+
+    private static List<Failure> failures(List<String> commands, List<String> said) throws IOException {
+        var failures = new ArrayList<Failure>();
+        var words = new ArrayList<String>();
+        int end = number(said.getLast());
+        for (var line : said) {
+            int number = number(line);
+            if (number == 0) {
+                words.add(line);
+            } else {
+                int index = commands.size() - (end - number);
+                if (index >= 0 && index < commands.size()) {
+                    failures.add(new Failure(commands.get(index), String.join("\n", words)));
+                }
+                words.clear();
+            }
+        }
+        return failures;
+    }
+
+    /** Returns the number of the failed command that the line reports, or 0 for other lines. */
+    private static int number(String line) {
+        var failed = FAILED.matcher(line);
+        return failed.matches() ? Integer.parseInt(failed.group(1)) : 0;
+    }
+}

@@ -1,0 +1,174 @@
+package io.stackctl.node.dataplane.tunnel;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/*
+ * Starting such a program takes far longer than one change, so one process handles many. It reads commands from a pipe
+ * and exits with the daemon at the latest, when the pipe closes. It prints nothing on success, so each batch ends with
+ * an invalid command. The resulting error marks the end of the output: the line that contains the command, and one more
+ * line.
+ */
+/** A long-running process of a host program that accepts batches of commands. */
+final class Coprocess {
+    private static final String END = "end-of-batch";
+
+    /** Maximum lines of output kept. The rest is discarded. */
+    private static final int LINES_MOST = 10_000;
+
+    private static final int LINE_MOST = 500;
+
+    /** The process is replaced after this many batches, because some programs keep a history of their input. */
+    private static final int BATCHES_MOST = 1000;
+
+    private final List<String> command;
+    private final Duration limit;
+    private final Duration idle;
+    private Optional<Running> running = Optional.empty();
+    private int batches;
+    private long usedAt;
+
+    /**
+     * Does not start the process yet.
+     *
+     * @param command the command line
+     * @param limit the timeout for one batch
+     * @param idle the idle time after which the process is stopped
+     */
+    Coprocess(List<String> command, Duration limit, Duration idle) {
+        this.command = List.copyOf(command);
+        this.limit = limit;
+        this.idle = idle;
+    }
+
+    /**
+     * Sends the lines and waits until the process has executed them.
+     *
+     * @return the output, including the error for the end marker
+     * @throws IOException if the program is missing, exits or hangs; it is then unknown which lines ran
+     */
+    synchronized List<String> ask(List<String> lines) throws IOException {
+        if (running.filter(Running::isAlive).isEmpty() || batches == BATCHES_MOST) {
+            start();
+        }
+        batches++;
+        var process = running.orElseThrow();
+        var answer = new FutureTask<>(() -> process.ask(lines));
+        Thread.ofVirtual().name("coprocess").start(answer);
+        boolean answered = false;
+        try {
+            var said = answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            answered = true;
+            return said;
+        } catch (TimeoutException late) {
+            throw new IOException("timed out after " + limit.toSeconds() + " s");
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof IOException ended ? ended : new IOException(failure.getCause());
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted");
+        } finally {
+            usedAt = System.nanoTime();
+            if (!answered) {
+                end();
+            }
+        }
+    }
+
+    private void start() throws IOException {
+        end();
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        // Some programs would write a history file there.
+        builder.environment().put("HOME", "/dev/null");
+        var started = new Running(builder.start());
+        running = Optional.of(started);
+        batches = 0;
+        endOnceIdle(started, idle);
+    }
+
+    /** Stops the process. The next batch starts a new one. */
+    synchronized void end() {
+        running.ifPresent(process -> process.process.destroyForcibly());
+        running = Optional.empty();
+    }
+
+    private void endOnceIdle(Running process, Duration pause) {
+        CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS).execute(() -> endIfIdle(process));
+    }
+
+    private synchronized void endIfIdle(Running process) {
+        if (!running.equals(Optional.of(process))) {
+            return;
+        }
+        var left = idle.minusNanos(System.nanoTime() - usedAt);
+        if (left.isPositive()) {
+            endOnceIdle(process, left);
+        } else {
+            end();
+        }
+    }
+
+    private record Running(Process process, BufferedReader output) {
+        Running(Process process) {
+            this(process, process.inputReader(StandardCharsets.UTF_8));
+        }
+
+        boolean isAlive() {
+            return process.isAlive();
+        }
+
+        List<String> ask(List<String> lines) throws IOException {
+            // Write and read concurrently, because a full pipe would block the other side.
+            Thread.startVirtualThread(() -> write(lines));
+            var said = new ArrayList<String>();
+            boolean last = false;
+            while (!last) {
+                var line = readLine(said);
+                last = line.contains(END);
+                if (last || said.size() < LINES_MOST) {
+                    said.add(line);
+                }
+            }
+            said.add(readLine(said));
+            return said;
+        }
+
+        private void write(List<String> lines) {
+            var text = new StringBuilder();
+            lines.forEach(line -> text.append(line).append('\n'));
+            try {
+                var input = process.getOutputStream();
+                input.write(text.append(END).append('\n').toString().getBytes(StandardCharsets.UTF_8));
+                input.flush();
+            } catch (IOException ended) {
+                // The reader also notices the exit, and reports the last output.
+            }
+        }
+
+        /** Reads the next line, truncated to the length limit. */
+        private String readLine(List<String> said) throws IOException {
+            var line = new StringBuilder();
+            int next = output.read();
+            while (next >= 0 && next != '\n') {
+                if (line.length() < LINE_MOST) {
+                    line.append((char) next);
+                }
+                next = output.read();
+            }
+            if (next < 0) {
+                throw new IOException("the process exited: " + (said.isEmpty() ? line : said.getLast()));
+            }
+            return line.toString();
+        }
+    }
+}

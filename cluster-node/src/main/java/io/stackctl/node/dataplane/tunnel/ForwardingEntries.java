@@ -1,0 +1,138 @@
+package io.stackctl.node.dataplane.tunnel;
+
+import io.stackctl.cluster.Table;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Ipv6Subnet;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/** Maintains a VXLAN device's forwarding and neighbor entries, which map each address to its node. */
+final class ForwardingEntries {
+    private final HostProgram ip;
+    private final HostProgram fdb;
+    private final String device;
+    private final boolean bridged;
+    private final String way;
+    private final Optional<Ipv6Subnet> ipv6;
+    private Table<Ipv4Address, String> known;
+
+    /**
+     * @param bridged whether the device is a port of a bridge, which needs the entries too
+     * @param known the entries that an earlier run of the daemon may have left
+     */
+    ForwardingEntries(
+            HostProgram ip, HostProgram fdb, String device, boolean bridged, Table<Ipv4Address, String> known) {
+        this(ip, fdb, device, bridged, known, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * {@code by} is the interface through which all traffic to the nodes is sent. Without it the kernel uses the normal
+     * route, regardless of the device's settings. {@code ipv6} is the subnet of the same containers' IPv6 addresses.
+     */
+    ForwardingEntries(
+            HostProgram ip,
+            HostProgram fdb,
+            String device,
+            boolean bridged,
+            Table<Ipv4Address, String> known,
+            Optional<String> by,
+            Optional<Ipv6Subnet> ipv6) {
+        this.ipv6 = ipv6;
+        this.way = by.map(face -> " via " + face).orElse("");
+        this.ip = ip;
+        this.fdb = fdb;
+        this.device = device;
+        this.bridged = bridged;
+        this.known = known;
+    }
+
+    /** Applies the mapping from address to node. After a failure, the next call rewrites all affected entries. */
+    void set(Table<Ipv4Address, String> wanted) throws IOException {
+        var forgotten = new ArrayList<String>();
+        var forwards = new ArrayList<String>();
+        var neighbours = new ArrayList<String>();
+        var touched = new ArrayList<Ipv4Address>();
+        known.forEachChange(
+                wanted,
+                (address, node) -> {
+                    touched.add(address);
+                    forwards.add("fdb replace %s dev %s dst %s%s self permanent"
+                            .formatted(HardwareAddress.of(address), device, node, way));
+                    if (bridged) {
+                        forwards.add(
+                                "fdb replace %s dev %s master static".formatted(HardwareAddress.of(address), device));
+                    }
+                    addresses(address).forEach(one -> neighbours.add(neighbour(one, address)));
+                },
+                address -> {
+                    touched.add(address);
+                    forgotten.add("fdb del %s dev %s self".formatted(HardwareAddress.of(address), device));
+                    if (bridged) {
+                        forgotten.add("fdb del %s dev %s master".formatted(HardwareAddress.of(address), device));
+                    }
+                    // Replace first, because deleting a missing entry would count as a failure.
+                    addresses(address).forEach(one -> {
+                        neighbours.add(neighbour(one, address));
+                        neighbours.add("neigh del %s dev %s".formatted(one, device));
+                    });
+                });
+        if (!forgotten.isEmpty() || !forwards.isEmpty()) {
+            try {
+                tell(forgotten, forwards, neighbours);
+            } catch (IOException refused) {
+                // The kernel may have applied any subset, so the next call must rewrite or remove each of these
+                // entries.
+                touched.forEach(address -> known = known.with(address, ""));
+                throw refused;
+            }
+        }
+        known = wanted;
+    }
+
+    private void tell(List<String> forgotten, List<String> forwards, List<String> neighbours) throws IOException {
+        var resolved = new FutureTask<>(() -> {
+            ip.doAll(neighbours);
+            return true;
+        });
+        Thread.ofVirtual().name("neighbours").start(resolved);
+        try {
+            fdb.doAll(forgotten, forwards);
+        } finally {
+            await(resolved);
+        }
+    }
+
+    /** Returns all of a container's addresses on the network, given its IPv4 address. */
+    private List<String> addresses(Ipv4Address address) {
+        return ipv6.map(subnet ->
+                        List.of(address.toString(), subnet.beside(address).toString()))
+                .orElseGet(() -> List.of(address.toString()));
+    }
+
+    private String neighbour(String address, Ipv4Address of) {
+        return "neigh replace %s lladdr %s dev %s nud permanent".formatted(address, HardwareAddress.of(of), device);
+    }
+
+    private static void await(FutureTask<Boolean> told) throws IOException {
+        try {
+            var _ = told.get();
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof IOException refused ? refused : new IOException(failure.getCause());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while updating neighbor entries");
+        }
+    }
+
+    /** Whether the kernel still has all entries. */
+    boolean areIn(KernelEntries kernel) {
+        return known.keys()
+                .allMatch(address ->
+                        kernel.lead(device, address, known.get(address).orElseThrow() + way, bridged)
+                                && addresses(address).stream().allMatch(one -> kernel.knows(device, one, address)));
+    }
+}

@@ -1,0 +1,52 @@
+package io.stackctl.node.dataplane.tunnel;
+
+import io.stackctl.spec.Ipv4Address;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * A snapshot of the kernel's neighbor and forwarding entries on all interfaces. Reading it always takes two short
+ * processes.
+ */
+final class KernelEntries {
+    /** {@code 10.0.0.3 dev vx-1 lladdr 02:42:0a:00:00:03 PERMANENT}. */
+    private static final Pattern NEIGHBOUR = Pattern.compile("(?m)^(\\S+) dev (\\S+) lladdr (\\S+) ");
+
+    /** {@code 02:42:0a:00:00:03 dev vx-1 dst 192.0.2.2 self permanent}, with {@code via} before {@code self}, and the same with {@code master br-1 static}. */
+    private static final Pattern FORWARD = Pattern.compile("(?m)^(\\S+) dev (\\S+) (dst \\S+(?: via \\S+)?|master) ");
+
+    private final Set<String> there = new HashSet<>();
+
+    private KernelEntries() {}
+
+    static KernelEntries read(HostProgram ip, HostProgram fdb) throws IOException {
+        var entries = new KernelEntries();
+        entries.add(NEIGHBOUR, ip.run("", "neigh", "show", "nud", "permanent"));
+        entries.add(FORWARD, fdb.run("", "fdb", "show"));
+        return entries;
+    }
+
+    private void add(Pattern pattern, String said) {
+        var lines = pattern.matcher(said);
+        while (lines.find()) {
+            there.add(lines.group(2) + " " + lines.group(1) + " " + lines.group(3));
+        }
+    }
+
+    /** Whether the device resolves {@code address} to the MAC address derived from {@code of}. */
+    boolean knows(String device, String address, Ipv4Address of) {
+        return there.contains(device + " " + address + " " + HardwareAddress.of(of));
+    }
+
+    /**
+     * Whether the device forwards packets for the address's MAC address to the node ({@code ADDRESS} or {@code ADDRESS
+     * via INTERFACE}) and, if the device is a bridge port, the bridge forwards them to the device.
+     */
+    boolean lead(String device, Ipv4Address address, String node, boolean bridged) {
+        var mac = HardwareAddress.of(address);
+        return there.contains(device + " " + mac + " dst " + node)
+                && (!bridged || there.contains(device + " " + mac + " master"));
+    }
+}

@@ -1,0 +1,28 @@
+package io.stackctl.node.dataplane.tunnel;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Configures reverse path filtering, the kernel's check that a packet arrived on the interface that would carry its
+ * response.
+ */
+final class ReversePathFilter {
+    private static final Path SOURCES = Path.of("/proc/sys/net/ipv4/conf");
+
+    private ReversePathFilter() {}
+
+    /**
+     * Allows packets that arrive on another interface. The kernel combines this setting with the host-wide one, which
+     * an operator can change at any time.
+     */
+    static void loosen(String device) throws IOException {
+        var machine = Files.readString(SOURCES.resolve("all/rp_filter")).strip();
+        var own = SOURCES.resolve(device).resolve("rp_filter");
+        var wanted = machine.equals("0") ? "0" : "2";
+        if (!Files.readString(own).strip().equals(wanted)) {
+            Files.writeString(own, wanted);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.stackctl.node.dataplane.tunnel;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/*
+ * nft reads a whole file before executing it, so a long-running process must use interactive mode, where each line is
+ * one transaction. Some distributions build nft without that mode, or with one that echoes its input.
+ */
+/** Applies small nftables changes atomically through a long-running {@code nft} process. */
+final class RulesetChanges {
+    /** Interactive mode reads its input one character at a time. */
+    private static final int TEXT_MOST = 8 << 10;
+
+    /** Lines in an error: the message, the input line, and a position marker. */
+    private static final int COMPLAINT = 3;
+
+    private final Coprocess process;
+    private boolean usable = true;
+    private boolean tried;
+
+    /** {@code program} is the command line. For the durations, see {@link Coprocess}. */
+    RulesetChanges(List<String> program, Duration limit, Duration idle) {
+        this.process =
+                new Coprocess(Stream.concat(program.stream(), Stream.of("-i")).toList(), limit, idle);
+    }
+
+    /** Whether the long-running process can apply this change. Otherwise it needs a separate process. */
+    synchronized boolean take(String statements) {
+        if (usable && !tried) {
+            tried = true;
+            usable = isQuiet();
+        }
+        return usable && statements.length() <= TEXT_MOST;
+    }
+
+    private boolean isQuiet() {
+        try {
+            boolean quiet = process.ask(List.of()).size() == COMPLAINT;
+            if (!quiet) {
+                process.end();
+            }
+            return quiet;
+        } catch (IOException cannot) {
+            return false;
+        }
+    }
+
+    /**
+     * Applies the change, given one statement per line. Returns empty on success; otherwise returns the errors and
+     * changes nothing.
+     */
+    List<String> make(String statements) throws IOException {
+        var said = process.ask(List.of(String.join("; ", statements.lines().toList())));
+        return said.subList(0, said.size() - COMPLAINT);
+    }
+}

@@ -1,0 +1,151 @@
+package io.stackctl.node.dataplane.tunnel;
+
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.Vxlan;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.view.Transit;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+
+/** This node's interface on the transit network, over which nodes forward connections to published ports. */
+final class TransitDevice {
+    static final String NAME = "vx-transit";
+
+    private static final Path INTERFACES = Path.of("/sys/class/net");
+
+    private final HostProgram ip;
+    private final HostProgram fdb;
+    private Optional<Told> told = Optional.empty();
+
+    /** Fully applied to the kernel while {@link #told} is present. Most updates leave it unchanged. */
+    private Optional<Transit> followed = Optional.empty();
+
+    private boolean stale;
+
+    /** The configuration applied to the kernel for this node and the other nodes. */
+    private record Told(Ipv4Address own, int port, int prefix, ForwardingEntries entries, ReturnRoutes routes) {
+        boolean isOf(Transit transit) {
+            return own.equals(transit.own()) && port == transit.port() && prefix == transit.prefix();
+        }
+    }
+
+    TransitDevice(HostProgram ip, HostProgram fdb) {
+        this.ip = ip;
+        this.fdb = fdb;
+    }
+
+    /** Nodes on the same host, as in tests, share its interfaces and need no forwarding. */
+    static boolean leadsAnywhere(Transit transit) {
+        return transit.nodes().values().stream().distinct().count() > 1;
+    }
+
+    /** Whether the device belongs to {@code owner}. A device left by a former node on this host does not. */
+    private static boolean isOf(String owner) throws IOException {
+        var alias = INTERFACES.resolve(NAME).resolve("ifalias");
+        return Files.exists(alias) && Files.readString(alias).strip().equals(owner);
+    }
+
+    void remove() throws IOException {
+        ReturnRoutes.removeAll(ip);
+        if (Files.exists(INTERFACES.resolve(NAME))) {
+            ip.run("", "link", "del", NAME);
+        }
+    }
+
+    /** Whether the device is still configured correctly. If not, the next {@link #follow} sets it up again. */
+    boolean isWhole(Transit transit, String owner, KernelEntries kernel) throws IOException {
+        var face = Optional.ofNullable(NetworkInterface.getByName(NAME));
+        boolean whole = isOf(owner)
+                && face.isPresent()
+                && face.get().isUp()
+                && face.get()
+                        .inetAddresses()
+                        .anyMatch(address ->
+                                address.getHostAddress().equals(transit.own().toString()))
+                && told.map(known -> known.entries().areIn(kernel)).orElse(false)
+                && told.orElseThrow().routes().areThere();
+        told = whole ? told : Optional.empty();
+        if (whole) {
+            letClientsThrough();
+        }
+        return whole;
+    }
+
+    /** An earlier run of the daemon may have created the device with another address or port. */
+    private boolean fits(Transit transit) throws IOException {
+        var face = NetworkInterface.getByName(NAME);
+        return face != null
+                && ip.hasTunnel(NAME, transit.port())
+                && ip.run("", "link", "show", NAME).contains(HardwareAddress.of(transit.own()))
+                && face.getInterfaceAddresses().stream()
+                        .filter(address -> address.getAddress() instanceof Inet4Address)
+                        .allMatch(address -> address.getNetworkPrefixLength() == transit.prefix());
+    }
+
+    /** {@code underlayMtu}: called only when the interface is set up, because it lists all interfaces of the host. */
+    void follow(Transit transit, String owner, IntSupplier underlayMtu) throws IOException {
+        if (told.isPresent() && followed.equals(Optional.of(transit)) && isOf(owner)) {
+            return;
+        }
+        followed = Optional.empty();
+        stale = false;
+        if (told.filter(before -> before.isOf(transit)).isEmpty() && isOf(owner)) {
+            told = Optional.empty();
+            if (!fits(transit)) {
+                remove();
+            }
+        }
+        if (!isOf(owner)) {
+            if (told.isPresent() && Files.exists(INTERFACES.resolve(NAME))) {
+                throw new IOException("another daemon on this host owns the interface " + NAME);
+            }
+            remove();
+            ip.doAll(List.of(
+                    "link add %s address %s type vxlan id %d dstport %d nolearning"
+                            .formatted(NAME, HardwareAddress.of(transit.own()), Vxlan.TRANSIT, transit.port()),
+                    "link set %s alias %s".formatted(NAME, owner)));
+            told = Optional.empty();
+        }
+        if (told.isEmpty()) {
+            // Also on an existing device: an earlier daemon may have set another MTU.
+            int mtu = Math.max(Vxlan.LEAST_MTU, underlayMtu.getAsInt() - Vxlan.OVERHEAD);
+            ip.doAll(List.of(
+                    "link set " + NAME + " mtu " + mtu + " up",
+                    "address replace " + transit.own() + "/" + transit.prefix() + " dev " + NAME));
+            letClientsThrough();
+            told = Optional.of(new Told(
+                    transit.own(),
+                    transit.port(),
+                    transit.prefix(),
+                    new ForwardingEntries(ip, fdb, NAME, false, Table.empty()),
+                    new ReturnRoutes(ip, NAME)));
+        }
+        var others = Table.<Ipv4Address, String>empty();
+        for (var entry : transit.nodes().entrySet()) {
+            others = entry.getKey().equals(transit.own()) ? others : others.with(entry.getKey(), entry.getValue());
+        }
+        stale = true;
+        told.get().entries().set(others);
+        // A kernel without routing rules rejects them from the start, and its networks still work.
+        stale = told.get().routes().wereTaken();
+        told.get().routes().set(others.keys().toList());
+        stale = false;
+        followed = Optional.of(transit);
+    }
+
+    /** Whether the device exists but the routes to other nodes failed to apply. */
+    boolean isStale() {
+        return stale;
+    }
+
+    /** Forwarded client traffic arrives on a different interface than this node's route to the client. */
+    private static void letClientsThrough() throws IOException {
+        ReversePathFilter.loosen(NAME);
+    }
+}

@@ -1,0 +1,408 @@
+package io.stackctl.node.dataplane.tunnel;
+
+import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Table;
+import io.stackctl.node.agent.task.NetworkJoiner;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.view.NetworkAssignment;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.Transit;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Connects this node's containers to containers on other nodes in the same overlay network. */
+public final class Tunnels implements NetworkJoiner {
+    /** This node's interface on the transit network, over which nodes forward connections to published ports. */
+    public static final String TRANSIT = TransitDevice.NAME;
+
+    /** The interface that carries the traffic of encrypted networks. */
+    public static final String WIREGUARD = WireguardDevice.NAME;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Tunnels.class);
+
+    private Optional<HostProgram> ip = Optional.empty();
+    private Optional<HostProgram> fdb = Optional.empty();
+    private final NodeId node;
+    private final String address;
+    private final Supplier<List<String>> clusterHosts;
+    private final VxlanSupport vxlan = new VxlanSupport();
+    /** The last known data path, used while the interface has no address. */
+    private Optional<DataPath> path = Optional.empty();
+
+    private final Map<NetworkId, ForwardingEntries> joined = new HashMap<>();
+    private final Map<NetworkId, RemoteAddresses> foreign = new HashMap<>();
+    private Optional<NodePicture> latest = Optional.empty();
+    /** True until a manager has confirmed that {@link #latest} is still current. */
+    private boolean kept;
+
+    /** Whether a tunnel failed to apply the address locations in {@link #latest}. */
+    private boolean stale;
+
+    private Optional<TransitDevice> transit = Optional.empty();
+    private final WireguardDevice wireguard;
+
+    /**
+     * {@code address} is the address to which other nodes send overlay traffic, or an interface whose current address
+     * is used. If empty, the node's advertised address is used.
+     */
+    public Tunnels(NodeId node, String address) {
+        this(node, address, List::of);
+    }
+
+    /** {@code clusterHosts}: the node's advertised address, then those of managers. They identify the interface whose MTU counts. */
+    public Tunnels(NodeId node, String address, Supplier<List<String>> clusterHosts) {
+        this.clusterHosts = clusterHosts;
+        this.node = node;
+        this.address = address;
+        this.wireguard = new WireguardDevice(node.value());
+        find();
+    }
+
+    /** The package can be installed without restarting the daemon. */
+    private void find() {
+        ip = ip.or(() -> HostProgram.find("ip"));
+        fdb = fdb.or(() -> HostProgram.find("bridge"));
+    }
+
+    /**
+     * Returns how this node takes part in overlay networks, or empty if the kernel or the installed programs do not
+     * support them.
+     */
+    public synchronized Optional<DataPath> describe() {
+        find();
+        path = ip.isPresent() && fdb.isPresent() && vxlan.isThere(ip.get())
+                ? Underlay.path(address, clusterHosts.get())
+                        .map(found -> found.withWireguardKey(
+                                wireguard.publicKey(ip.orElseThrow()).orElse("")))
+                        .or(() -> path)
+                : Optional.empty();
+        return path;
+    }
+
+    /** Called after the engine has created, or may have recreated, the network's bridge. */
+    @Override
+    public synchronized void join(NetworkAssignment network) throws IOException {
+        if (isEncrypted(network) && awaitsAddress()) {
+            // The network's tasks still start as assigned.
+            return;
+        }
+        lead(network);
+        if (isEncrypted(network) && joined.containsKey(network.id())) {
+            reachPeers();
+        }
+    }
+
+    private void lead(NetworkAssignment network) throws IOException {
+        if (network.tunnel().isEmpty() || ip.isEmpty() || fdb.isEmpty()) {
+            return;
+        }
+        var device = new TunnelDevice(ip.get(), fdb.get(), network.id(), node);
+        if (!device.hasBridge()) {
+            return;
+        }
+        boolean encrypted = network.tunnel().get().vxlan().encrypted();
+        if (encrypted && way().isEmpty()) {
+            // This node's address is not known yet, or there are no other nodes.
+            return;
+        }
+        if (!device.joins() || !joined.containsKey(network.id())) {
+            if (encrypted) {
+                var way = way().orElseThrow();
+                if (awaitsAddress()) {
+                    throw new IOException("no interface has " + own(way)
+                            + ", this node's last known address; encrypted networks are unavailable until that address "
+                            + "returns or a manager is reachable");
+                }
+                int mtu = WireguardDevice.mtu(underlayMtu(), device.mtu());
+                wireguard.hold(ip.get(), own(way), way.wireguardPort(), mtu);
+            }
+            device.join(network.tunnel().get(), encrypted ? way().map(Tunnels::own) : Optional.empty());
+            joined.put(network.id(), device.entries(encrypted, network.ipv6()));
+        }
+        if (network.ipv6().isPresent()) {
+            device.nameBridge(network.gateway());
+        }
+        if (latest.isPresent()) {
+            tell(network.id(), latest.get());
+        }
+    }
+
+    /**
+     * Whether no interface has the address that this node had before the daemon started. Until a manager confirms that
+     * the address is still this node's, as it can be behind NAT, it may belong to another host, which would become
+     * unreachable if this node claimed it.
+     */
+    private boolean awaitsAddress() throws IOException {
+        var own = way().map(Tunnels::own).filter(known -> kept && !known.equals(address));
+        return own.isPresent()
+                && Underlay.having(own.get()).isEmpty()
+                && !(ip.isPresent() && wireguard.has(ip.get(), own.get()));
+    }
+
+    /** Returns the transit network, which exists once there are several nodes. */
+    private Optional<Transit> way() {
+        return latest.flatMap(NodePicture::transit)
+                .filter(transit -> transit.nodes().containsKey(transit.own()));
+    }
+
+    private static String own(Transit transit) {
+        return Optional.ofNullable(transit.nodes().get(transit.own())).orElseThrow();
+    }
+
+    /**
+     * Configures as peers only the nodes with tasks on this node's encrypted networks, so that no other node can send
+     * traffic into them.
+     */
+    private void reachPeers() throws IOException {
+        var behind = new TreeSet<String>();
+        for (var network : encrypted()) {
+            foreign.getOrDefault(network, RemoteAddresses.NONE)
+                    .foreign()
+                    .values()
+                    .forEach(behind::add);
+        }
+        var peers = new TreeMap<String, String>();
+        way().ifPresent(way -> way.keys().forEach((node, key) -> {
+            var underlay = Optional.ofNullable(way.nodes().get(node)).filter(behind::contains);
+            if (underlay.isPresent() && WireguardKey.isKey(key)) {
+                peers.put(key, underlay.get());
+            }
+        }));
+        try {
+            wireguard.reach(peers);
+        } catch (IOException refused) {
+            stale = true;
+            throw refused;
+        }
+    }
+
+    /** Returns the encrypted networks that are connected to other nodes. */
+    private List<NetworkId> encrypted() {
+        return latest.stream()
+                .flatMap(picture -> picture.networks().values().stream())
+                .filter(Tunnels::isEncrypted)
+                .map(NetworkAssignment::id)
+                .filter(joined::containsKey)
+                .toList();
+    }
+
+    private static boolean isEncrypted(NetworkAssignment network) {
+        return network.tunnel().filter(tunnel -> tunnel.vxlan().encrypted()).isPresent();
+    }
+
+    /**
+     * Whether the node responds to encrypted packets; empty if this node shares no encrypted network with it.
+     *
+     * @param other the node's transit address
+     */
+    public synchronized Optional<Boolean> encryptedWay(Ipv4Address other) {
+        try {
+            var key = way().map(Transit::keys).map(keys -> keys.get(other));
+            return key.isPresent() ? wireguard.answers(key.get(), Instant.now()) : Optional.empty();
+        } catch (IOException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Applies the current location of every address. When this returns, packets are sent there.
+     *
+     * @throws IOException if a step failed; all other steps are still applied
+     */
+    public synchronized void follow(NodePicture picture) throws IOException {
+        kept = false;
+        followAll(picture);
+    }
+
+    /**
+     * Applies the state that an earlier run of the daemon saved to disk. Another host may have received this host's
+     * address since then.
+     */
+    public synchronized void resume(NodePicture picture) throws IOException {
+        kept = true;
+        followAll(picture);
+    }
+
+    private void followAll(NodePicture picture) throws IOException {
+        boolean first = latest.isEmpty();
+        if (!TunnelDevice.settings(latest).equals(TunnelDevice.settings(Optional.of(picture)))) {
+            // The port, and this node's address for encrypted networks, are fixed when a device is created, so
+            // recreate all devices.
+            joined.clear();
+        }
+        latest = Optional.of(picture);
+        stale = false;
+        var troubles = new FailureCollector();
+        for (var network : picture.networks().values()) {
+            troubles.collect(() -> lead(network));
+        }
+        troubles.collect(() -> followTransit(picture));
+        for (var left : new HashSet<>(joined.keySet())) {
+            var network = Optional.ofNullable(picture.networks().get(left));
+            if (network.flatMap(NetworkAssignment::tunnel).isEmpty()) {
+                leave(left);
+            }
+        }
+        troubles.collect(() -> {
+            if (!encrypted().isEmpty()) {
+                reachPeers();
+            } else if (picture.networks().values().stream().noneMatch(Tunnels::isEncrypted)) {
+                wireguard.remove(ip);
+            }
+        });
+        if (first) {
+            var staying = new ArrayList<>(List.of(TRANSIT, WIREGUARD));
+            picture.networks().values().stream()
+                    .filter(network -> network.tunnel().isPresent())
+                    .forEach(network -> staying.add(TunnelDevice.name(network.id())));
+            sweep(staying);
+        }
+        troubles.throwFirst();
+    }
+
+    private void followTransit(NodePicture picture) throws IOException {
+        if (picture.transit().filter(TransitDevice::leadsAnywhere).isPresent() && ip.isPresent() && fdb.isPresent()) {
+            transit = transit.or(() -> Optional.of(new TransitDevice(ip.get(), fdb.get())));
+            try {
+                transit.get().follow(picture.transit().get(), node.value(), this::underlayMtu);
+            } finally {
+                stale |= transit.get().isStale();
+            }
+        }
+    }
+
+    private int underlayMtu() {
+        return Underlay.mtu(address, clusterHosts.get());
+    }
+
+    /**
+     * Whether a tunnel still forwards packets according to an older state. A tunnel that could not be created cannot
+     * misroute traffic.
+     */
+    public synchronized boolean isStale() {
+        return stale;
+    }
+
+    /** Whether there are nodes on other hosts; empty until the managers have sent that information. */
+    public synchronized Optional<Boolean> leadAnywhere() {
+        return latest.flatMap(NodePicture::transit).map(TransitDevice::leadsAnywhere);
+    }
+
+    /**
+     * Restores interfaces and entries that another program, such as a network manager, has removed. Cheap when nothing
+     * is missing.
+     */
+    public synchronized void restore() {
+        if (latest.isEmpty() || (joined.isEmpty() && transit.isEmpty())) {
+            return;
+        }
+        try {
+            var kernel = KernelEntries.read(ip.orElseThrow(), fdb.orElseThrow());
+            boolean whole = transit.isEmpty()
+                    || latest.get().transit().isEmpty()
+                    || transit.get().isWhole(latest.get().transit().get(), node.value(), kernel);
+            if (!encrypted().isEmpty() && !wireguard.isWhole()) {
+                joined.keySet().removeAll(encrypted());
+                whole = false;
+            }
+            for (var network : Set.copyOf(joined.keySet())) {
+                var device = new TunnelDevice(ip.get(), fdb.get(), network, node);
+                var entries = Optional.ofNullable(joined.get(network));
+                if (device.hasBridge()
+                        && !(device.joins()
+                                && entries.map(told -> told.areIn(kernel)).orElse(false))) {
+                    joined.remove(network);
+                    whole = false;
+                }
+            }
+            if (!whole) {
+                LOG.warn("another program changed the overlay network interfaces; restoring them");
+                followAll(latest.get());
+            }
+        } catch (IOException failure) {
+            LOG.warn("cannot check or restore the overlay network interfaces: {}", failure.getMessage());
+        }
+    }
+
+    /** Removes all of the node's tunnels from the host when the node leaves the cluster. */
+    public synchronized void removeAll() {
+        joined.clear();
+        sweep(List.of());
+    }
+
+    private void tell(NetworkId network, NodePicture picture) throws IOException {
+        var here = picture.transit().map(way -> way.nodes().get(way.own()));
+        var next = foreign.getOrDefault(network, RemoteAddresses.NONE)
+                .next(picture.endpoints().getOrDefault(network, Table.empty()), here);
+        foreign.put(network, next);
+        try {
+            Optional.ofNullable(joined.get(network)).orElseThrow().set(next.besides(own(network, picture)));
+        } catch (IOException refused) {
+            stale = true;
+            throw refused;
+        }
+    }
+
+    private static List<Ipv4Address> own(NetworkId network, NodePicture picture) {
+        return picture.transit().isPresent()
+                ? List.of()
+                : Stream.concat(
+                                Optional.ofNullable(picture.networks().get(network)).stream()
+                                        .map(NetworkAssignment::gateway),
+                                picture.tasks().values().stream()
+                                        .flatMap(task -> task.addresses().stream())
+                                        .filter(given -> given.network().equals(network))
+                                        .map(given -> given.address()))
+                        .toList();
+    }
+
+    private void leave(NetworkId network) {
+        foreign.remove(network);
+        if (joined.remove(network) != null) {
+            remove(TunnelDevice.name(network));
+        }
+    }
+
+    private void remove(String device) {
+        try {
+            ip.orElseThrow().run("", "link", "del", device);
+            if (device.equals(TRANSIT)) {
+                ReturnRoutes.removeAll(ip.orElseThrow());
+            }
+        } catch (IOException failure) {
+            LOG.warn(
+                    "cannot remove the interface {} of a network that this node has left: {}",
+                    device,
+                    failure.getMessage());
+        }
+    }
+
+    /** Removes devices that an earlier run of the daemon left for networks that the node is no longer on. */
+    private void sweep(List<String> staying) {
+        try {
+            var left = new ArrayList<>(TunnelDevice.all(node));
+            left.removeAll(staying);
+            // Remove WireGuard last, because the kernel also removes the devices that send through it.
+            left.sort(Comparator.comparing(WIREGUARD::equals));
+            left.forEach(this::remove);
+        } catch (IOException failure) {
+            LOG.warn("cannot list leftover interfaces: {}", failure.getMessage());
+        }
+    }
+}

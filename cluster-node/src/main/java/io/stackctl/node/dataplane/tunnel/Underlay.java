@@ -1,0 +1,106 @@
+package io.stackctl.node.dataplane.tunnel;
+
+import io.stackctl.cluster.DataPath;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Inspects the host network that carries container traffic to other nodes. */
+public final class Underlay {
+    private static final Path ROUTES = Path.of("/proc/net/route");
+    private static final String EVERYWHERE = "00000000";
+    private static final int DESTINATION = 1;
+    private static final int MASK = 7;
+    private static final int USUAL_MTU = 1500;
+
+    /** Any port serves to look up a route. */
+    private static final int DISCARD_PORT = 9;
+
+    private Underlay() {}
+
+    /** Returns the data path on which overlay traffic arrives; empty while the specified interface has no address. */
+    static Optional<DataPath> path(String said, List<String> clusterHosts) {
+        try {
+            var named = said.isEmpty() ? null : NetworkInterface.getByName(said);
+            return named == null
+                    ? Optional.of(new DataPath(said, mtu(said, clusterHosts)))
+                    : named.inetAddresses()
+                            .filter(Inet4Address.class::isInstance)
+                            .findFirst()
+                            .map(address -> new DataPath(
+                                    address.getHostAddress(), mtu(address.getHostAddress(), clusterHosts)));
+        } catch (SocketException gone) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The MTU of the interface that carries traffic between nodes, which may be a VPN's.
+     *
+     * @param address the data path address or interface; empty if none was given
+     * @param clusterHosts the advertised address, then those of managers; the default route counts only if none identifies an interface
+     */
+    static int mtu(String address, List<String> clusterHosts) {
+        try {
+            var face = address.isEmpty() ? ofCluster(clusterHosts) : having(address);
+            return face.isPresent() ? face.get().getMTU() : USUAL_MTU;
+        } catch (SocketException gone) {
+            return USUAL_MTU;
+        }
+    }
+
+    private static Optional<NetworkInterface> ofCluster(List<String> hosts) throws SocketException {
+        for (var host : hosts) {
+            var source = sourceAddressFor(host);
+            var face = source.isPresent() ? having(source.get()) : Optional.<NetworkInterface>empty();
+            if (face.isPresent() && !face.get().isLoopback()) {
+                return face;
+            }
+        }
+        return outward();
+    }
+
+    /** The local address from which the kernel would send to that IP address; for a local address, that address. Sends nothing. */
+    private static Optional<String> sourceAddressFor(String host) {
+        try (var socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(InetAddress.ofLiteral(host), DISCARD_PORT));
+            return Optional.of(socket.getLocalAddress().getHostAddress());
+        } catch (SocketException | IllegalArgumentException noRouteOrHostName) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the interface with this name or address, excluding our own tunnel interfaces. */
+    static Optional<NetworkInterface> having(String address) throws SocketException {
+        return NetworkInterface.networkInterfaces()
+                .filter(face -> !face.getName().startsWith(TunnelDevice.PREFIX))
+                .filter(face -> face.getName().equals(address)
+                        || face.inetAddresses()
+                                .anyMatch(own -> own.getHostAddress().equals(address)))
+                .findFirst();
+    }
+
+    /** Returns the interface of the host's default route. */
+    public static Optional<NetworkInterface> outward() throws SocketException {
+        try (Stream<String> lines = Files.lines(ROUTES)) {
+            var name = lines.map(line -> line.strip().split("\\s+", -1))
+                    .filter(route -> route.length > MASK
+                            && route[DESTINATION].equals(EVERYWHERE)
+                            && route[MASK].equals(EVERYWHERE))
+                    .map(route -> route[0])
+                    .findFirst();
+            return name.isPresent() ? Optional.ofNullable(NetworkInterface.getByName(name.get())) : Optional.empty();
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,294 @@
+package io.stackctl.node.dataplane.tunnel;
+
+import io.stackctl.cluster.Vxlan;
+import io.stackctl.node.limits.PollIntervals;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/*
+ * The tunnels of encrypted networks send through this device. Its peers are the other nodes, each with its underlay
+ * address, so the tunnels need no extra addresses or routes. Traffic without a peer is dropped. The device outlives the
+ * daemon, which reads the key back from it. Otherwise every restart would interrupt container traffic until all nodes
+ * had received the new key.
+ */
+/** This node's WireGuard device, which encrypts traffic to other nodes. */
+final class WireguardDevice {
+    /** Has the same prefix as all tunnel interfaces. */
+    static final String NAME = TunnelDevice.PREFIX + "wireguard";
+
+    private static final Logger LOG = LoggerFactory.getLogger(WireguardDevice.class);
+    private static final Path INTERFACES = Path.of("/sys/class/net");
+
+    /**
+     * wg reads the private key from standard input, never from disk or from its arguments, which every user can see.
+     */
+    private static final String INPUT = "/proc/self/fd/0";
+
+    /**
+     * The IPv4 dummy address (RFC 7600). With reverse path filtering, the kernel drops all traffic from an interface
+     * without an address.
+     */
+    private static final String DUMMY = "192.0.0.8";
+
+    /** Peers changed per call, to stay within the command line limit. */
+    private static final int PEERS_AT_ONCE = 200;
+
+    /** In seconds. Keeps firewalls and NAT open for responses, and shows whether the network path works. */
+    private static final String KEEP_ALIVE = "25";
+
+    /** WireGuard rekeys with each peer after two minutes and discards the old keys after three. */
+    private static final Duration FRESH = Duration.ofMinutes(3);
+
+    /** {@code KEY TIME}, in seconds since 1970. */
+    private static final Pattern HANDSHAKE = Pattern.compile("(?m)^(\\S+)\\s+(\\d+)$");
+
+    /** {@code INDEX: NAME inet ADDRESS/PREFIX ...} */
+    private static final Pattern ADDRESS = Pattern.compile("\\sinet (\\S+)");
+
+    /** The kernel's error when another program has the port. */
+    private static final String IN_USE = "Address already in use";
+
+    private final String owner;
+    private Optional<HostProgram> wg = Optional.empty();
+    private Optional<WireguardKey> key = Optional.empty();
+    private String obstacle = "";
+    private int port;
+    private long nextLook = System.nanoTime();
+
+    /** Peer addresses by public key; empty while the kernel's configuration is unknown. */
+    private Optional<Map<String, String>> peers = Optional.empty();
+
+    /** {@code owner} is stored as the device's alias, because other daemons on this host may have one too. */
+    WireguardDevice(String owner) {
+        this.owner = owner;
+    }
+
+    /** Returns this node's public key, or empty if the node has no WireGuard. */
+    Optional<String> publicKey(HostProgram ip) {
+        if (key.isEmpty() && System.nanoTime() - nextLook >= 0) {
+            wg = wg.or(() -> HostProgram.find("wg"));
+            try {
+                var before = wg.isPresent() && isOurs() ? kept(wg.get()) : Optional.<WireguardKey>empty();
+                key = wg.isEmpty() || before.isPresent() ? before : Optional.of(first(ip));
+            } catch (IOException cannot) {
+                nextLook = System.nanoTime() + PollIntervals.WIREGUARD.toNanos();
+                tell("this node cannot join encrypted networks: " + cannot.getMessage());
+            }
+        }
+        return key.map(WireguardKey::open);
+    }
+
+    private void tell(String trouble) {
+        if (!trouble.equals(obstacle)) {
+            LOG.info("{}", trouble);
+            obstacle = trouble;
+        }
+    }
+
+    /** Returns the key that an earlier run of the daemon left on the device. */
+    private static Optional<WireguardKey> kept(HostProgram wg) throws IOException {
+        var secret = wg.run("", "show", NAME, "private-key").strip();
+        // That daemon may have exited before setting a key.
+        return WireguardKey.isKey(secret)
+                ? Optional.of(new WireguardKey(
+                        secret, wg.run("", "show", NAME, "public-key").strip()))
+                : Optional.empty();
+    }
+
+    /** Generates the first key, after checking that the kernel supports WireGuard devices. */
+    private static WireguardKey first(HostProgram ip) throws IOException {
+        var probe = TunnelDevice.PREFIX + "wg" + ProcessHandle.current().pid() % 1_000_000;
+        ip.doAll(List.of("link add " + probe + " type wireguard", "link del " + probe));
+        return WireguardKey.make();
+    }
+
+    private boolean isOurs() throws IOException {
+        var alias = INTERFACES.resolve(NAME).resolve("ifalias");
+        return Files.exists(alias) && Files.readString(alias).strip().equals(owner);
+    }
+
+    /**
+     * Creates the device or repairs its configuration.
+     *
+     * @param address the address by which other nodes know this node
+     * @param listen the UDP port for traffic from other nodes
+     * @param mtu the size of a tunnel's largest packet; packets too large for the network path are fragmented
+     */
+    void hold(HostProgram ip, String address, int listen, int mtu) throws IOException {
+        // A starting daemon applies its saved state before it describes itself, so the key may not be loaded yet.
+        var _ = publicKey(ip);
+        var program = wg.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
+        var own = key.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
+        if (!isOurs()) {
+            if (Files.exists(INTERFACES.resolve(NAME))) {
+                throw new IOException("another daemon on this host owns the interface " + NAME);
+            }
+            ip.doAll(List.of("link add " + NAME + " type wireguard", "link set " + NAME + " alias " + owner));
+            peers = Optional.empty();
+            port = 0;
+        }
+        if (port != listen) {
+            give(program, own, listen);
+            port = listen;
+            // All nodes use the same port, so the peers' endpoints change too.
+            peers = Optional.empty();
+        }
+        var face = NetworkInterface.getByName(NAME);
+        if (face == null || !face.isUp() || face.getMTU() < mtu) {
+            start(ip, listen, mtu);
+        }
+        // Behind NAT no other interface has the address, and the kernel sends only from local addresses.
+        var any = Underlay.having(address).isEmpty() ? address : DUMMY;
+        setAddress(ip, NAME, any);
+        ReversePathFilter.loosen(NAME);
+    }
+
+    /**
+     * Makes this the interface's only address, because a host cannot reach another host at an address that it considers
+     * local.
+     */
+    static void setAddress(HostProgram ip, String device, String address) throws IOException {
+        var wanted = address + "/32";
+        var lines = new ArrayList<String>();
+        addresses(ip, device).stream()
+                .filter(other -> !other.equals(wanted))
+                .forEach(other -> lines.add("address del " + other + " dev " + device));
+        lines.add("address replace " + wanted + " dev " + device);
+        ip.doAll(lines);
+    }
+
+    private static List<String> addresses(HostProgram ip, String device) throws IOException {
+        return ADDRESS.matcher(ip.run("", "-4", "-o", "address", "show", "dev", device))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    /** Whether the device already has the address from an earlier run of the daemon. */
+    boolean has(HostProgram ip, String address) throws IOException {
+        return isOurs() && addresses(ip, NAME).contains(address + "/32");
+    }
+
+    /** While the device is down the kernel accepts any port; it binds the port only now. */
+    private static void start(HostProgram ip, int listen, int mtu) throws IOException {
+        try {
+            ip.doAll(List.of("link set " + NAME + " mtu " + mtu + " up"));
+        } catch (HostProgram.Refusal refused) {
+            throw String.valueOf(refused.getMessage()).contains(IN_USE) ? taken(listen) : refused;
+        }
+    }
+
+    private static IOException taken(int listen) {
+        return new IOException("cannot bind UDP port " + listen
+                + " for encrypted networks; another program on this host may be using it. Choose another port "
+                + "for all nodes with \"stackctl swarm update --wireguard-port\"");
+    }
+
+    private static void give(HostProgram wg, WireguardKey key, int listen) throws IOException {
+        try {
+            var _ = wg.run(key.secret(), "set", NAME, "listen-port", Integer.toString(listen), "private-key", INPUT);
+        } catch (HostProgram.Refusal refused) {
+            // Discard the error message, which may contain the private key.
+            throw taken(listen);
+        }
+    }
+
+    /** Sets the peers: the nodes that share an encrypted network with this node, as addresses by public key. */
+    void reach(Map<String, String> wanted) throws IOException {
+        var program = wg.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
+        if (peers.equals(Optional.of(wanted))) {
+            return;
+        }
+        var known = peers.isPresent() ? peers.get() : found(program);
+        var changes = new ArrayList<List<String>>();
+        known.keySet().stream()
+                .filter(other -> !wanted.containsKey(other))
+                .forEach(other -> changes.add(List.of("peer", other, "remove")));
+        wanted.forEach((other, address) -> {
+            if (!address.equals(known.get(other))) {
+                changes.add(List.of(
+                        "peer",
+                        other,
+                        "endpoint",
+                        address + ":" + port,
+                        "persistent-keepalive",
+                        KEEP_ALIVE,
+                        "allowed-ips",
+                        address + "/32"));
+            }
+        });
+        peers = Optional.empty();
+        for (int from = 0; from < changes.size(); from += PEERS_AT_ONCE) {
+            var words = new ArrayList<>(List.of("set", NAME));
+            changes.subList(from, Math.min(changes.size(), from + PEERS_AT_ONCE))
+                    .forEach(words::addAll);
+            var _ = program.run("", words.toArray(String[]::new));
+        }
+        peers = Optional.of(Map.copyOf(wanted));
+    }
+
+    /**
+     * Returns the peers that an earlier run of the daemon may have added, without addresses so that those are set
+     * again.
+     */
+    private static Map<String, String> found(HostProgram wg) throws IOException {
+        var found = new TreeMap<String, String>();
+        wg.run("", "show", NAME, "peers").lines().forEach(other -> found.put(other.strip(), ""));
+        return found;
+    }
+
+    /** Whether the node responds; empty if it is not a peer of this node. */
+    Optional<Boolean> answers(String other, Instant now) throws IOException {
+        if (wg.isEmpty() || !peers.orElse(Map.of()).containsKey(other)) {
+            return Optional.empty();
+        }
+        return HANDSHAKE
+                .matcher(wg.get().run("", "show", NAME, "latest-handshakes"))
+                .results()
+                .filter(line -> line.group(1).equals(other))
+                .map(line -> Instant.ofEpochSecond(Long.parseLong(line.group(2)))
+                        .plus(FRESH)
+                        .isAfter(now))
+                .findFirst();
+    }
+
+    /** Whether the device is still configured correctly. If not, the next {@link #hold} repairs it. */
+    boolean isWhole() throws IOException {
+        var face = NetworkInterface.getByName(NAME);
+        boolean whole = isOurs()
+                && face != null
+                && face.isUp()
+                && face.getInterfaceAddresses().stream().anyMatch(own -> own.getAddress() instanceof Inet4Address);
+        if (!whole) {
+            peers = Optional.empty();
+            port = 0;
+        }
+        return whole;
+    }
+
+    /** Removes the device when no network needs it, which closes the port. The key is kept. */
+    void remove(Optional<HostProgram> ip) throws IOException {
+        if (ip.isPresent() && isOurs()) {
+            ip.get().doAll(List.of("link del " + NAME));
+        }
+        peers = Optional.empty();
+    }
+
+    /** Returns an MTU that fits a tunnel of the given size, and is at least as large as the network path allows. */
+    static int mtu(int underlay, int tunnel) {
+        return Math.max(underlay - Vxlan.WIREGUARD_OVERHEAD, tunnel + Vxlan.OVERHEAD);
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * A node's DNS server. It resolves names on a container's own networks and forwards other queries to the host's
- * resolvers. Entry point: {@link io.stackctl.node.dns.DnsServer}.
- */
-@NullMarked
-package io.stackctl.node.dns;
-
-import org.jspecify.annotations.NullMarked;

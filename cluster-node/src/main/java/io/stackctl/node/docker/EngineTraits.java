@@ -1,9 +1,0 @@
-package io.stackctl.node.docker;
-
-/**
- * The engine properties that affect how a request is built.
- *
- * @param api the negotiated API version
- * @param labels whether SELinux denies containers access to files without their label
- */
-record EngineTraits(ApiVersion api, boolean labels) {}

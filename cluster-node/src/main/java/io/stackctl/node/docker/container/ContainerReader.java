@@ -1,0 +1,117 @@
+package io.stackctl.node.docker.container;
+
+import io.stackctl.cluster.Status;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.ContainerState.Condition;
+import io.stackctl.node.docker.ContainerState.Health;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.PortSpec;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** Parses the engine's container inspect response. */
+public final class ContainerReader {
+    private static final int DEFAULT_RETRIES = 3;
+
+    private ContainerReader() {}
+
+    public static ContainerState read(JsonNode json) {
+        var state = json.path("State");
+        var health = state.path("Health");
+        var probes = health.path("Log");
+        return new ContainerState(
+                json.path("Id").asString(""),
+                json.path("Name").asString("").replaceFirst("^/", ""),
+                strings(json.path("Config").path("Labels")),
+                condition(state.path("Status").asString("")),
+                state.path("Pid").asLong(0),
+                state.path("ExitCode").asInt(0),
+                state.path("OOMKilled").asBoolean(false),
+                text(state.path("Error")),
+                health(
+                        health,
+                        json.path("Config").path("Healthcheck").path("Retries").asInt(0)),
+                text(probes.path(probes.size() - 1).path("Output")),
+                json.path("Config").path("Tty").asBoolean(false),
+                hostPorts(json.path("NetworkSettings").path("Ports")),
+                names(json.path("NetworkSettings").path("Networks")),
+                json.path("Image").asString(""),
+                state.path("Paused").asBoolean(false),
+                state.path("Pid").asLong(0) > 0
+                        ? Optional.of(addresses(json.path("NetworkSettings").path("Networks")))
+                        : Optional.empty());
+    }
+
+    private static Set<Ipv4Address> addresses(JsonNode networks) {
+        return networks.valueStream()
+                .flatMap(network -> Ipv4Address.parse(network.path("IPAddress").asString("")).stream())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static Condition condition(String status) {
+        return switch (status) {
+            case "created" -> Condition.CREATED;
+            case "running", "paused", "restarting" -> Condition.RUNNING;
+            case "exited" -> Condition.EXITED;
+            default -> Condition.DEAD;
+        };
+    }
+
+    /** Pausing a container marks it unhealthy until the next successful check, although the check has not failed often enough. */
+    private static Health health(JsonNode health, int retries) {
+        int needed = retries > 0 ? retries : DEFAULT_RETRIES;
+        return switch (health.path("Status").asString("")) {
+            case "starting" -> Health.STARTING;
+            case "healthy" -> Health.HEALTHY;
+            case "unhealthy" ->
+                health.path("FailingStreak").asInt(needed) < needed ? Health.SUSPENDED : Health.UNHEALTHY;
+            default -> Health.NONE;
+        };
+    }
+
+    /** {@code {"80/tcp": [{"HostPort": "8080"}, ...]}}; the same port once for IPv4 and once for IPv6. */
+    private static List<Status.HostPort> hostPorts(JsonNode ports) {
+        var found = new LinkedHashSet<Status.HostPort>();
+        for (var port : ports.properties()) {
+            var name = port.getKey().split("/", 2);
+            var protocol = protocol(name.length == 2 ? name[1] : "");
+            for (var binding : port.getValue()) {
+                int published = binding.path("HostPort").asInt(0);
+                if (published > 0 && protocol.isPresent()) {
+                    found.add(new Status.HostPort(Integer.parseInt(name[0]), published, protocol.get()));
+                }
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    private static Optional<PortSpec.Protocol> protocol(String text) {
+        for (var protocol : PortSpec.Protocol.values()) {
+            if (protocol.text().equals(text)) {
+                return Optional.of(protocol);
+            }
+        }
+        return Optional.empty();
+    }
+
+    static SortedMap<String, String> strings(JsonNode json) {
+        var strings = new TreeMap<String, String>();
+        json.properties()
+                .forEach(entry -> strings.put(entry.getKey(), entry.getValue().asString("")));
+        return strings;
+    }
+
+    private static List<String> names(JsonNode json) {
+        return List.copyOf(json.propertyNames());
+    }
+
+    private static Optional<String> text(JsonNode json) {
+        return Optional.of(json.asString("")).filter(text -> !text.isEmpty());
+    }
+}

@@ -1,0 +1,269 @@
+package io.stackctl.node.docker.container;
+
+import io.stackctl.node.docker.ApiVersion;
+import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.ContainerDefinition.Endpoint;
+import io.stackctl.node.docker.ContainerDefinition.Networking;
+import io.stackctl.spec.Command;
+import io.stackctl.spec.Healthcheck;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.NodeAccess;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.Privileges;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Builds the body of a container create request from the spec. Fields that the spec omits are omitted here too, so that
+ * the image's or engine's defaults apply.
+ */
+public final class ContainerRequest {
+    private ContainerRequest() {}
+
+    public static ObjectNode of(ContainerDefinition order, EngineTraits engine) {
+        var spec = order.spec().container();
+        var body = object();
+        body.put("Image", spec.image());
+        command(body, spec.command());
+        strings(body, "Env", order.environment());
+        order.hostname().ifPresent(name -> body.put("Hostname", name));
+        spec.naming().domain().ifPresent(domain -> body.put("Domainname", domain));
+        spec.stopSignal().ifPresent(signal -> body.put("StopSignal", signal));
+        body.put("StopTimeout", seconds(spec.stopGrace()));
+        body.set("Labels", map(order.labels()));
+        spec.healthcheck().ifPresent(check -> body.set("Healthcheck", healthcheck(check)));
+        ports(body, order);
+        body.set("HostConfig", host(order, engine));
+        if (order.networking() instanceof Networking.Own own) {
+            var config = body.putObject("NetworkingConfig").putObject("EndpointsConfig");
+            atCreation(own, engine).forEach(place -> config.set(place.network(), endpoint(place)));
+        }
+        return body;
+    }
+
+    /**
+     * Returns the endpoints to include in the create request. Older engines accept only one. Newer engines before API
+     * 1.54 give endpoints connected later their own MAC addresses, which other nodes do not know.
+     */
+    public static List<Endpoint> atCreation(Networking.Own own, EngineTraits engine) {
+        return engine.api().compareTo(ApiVersion.ALL_NETWORKS) >= 0
+                ? own.endpoints()
+                : own.endpoints().subList(0, 1);
+    }
+
+    /** Returns the lowest API version that can express the order. */
+    public static ApiVersion needs(ContainerDefinition order) {
+        return order.mounts().stream()
+                        .anyMatch(mount -> mount instanceof MountSpec.Volume volume
+                                && volume.subpath().isPresent())
+                ? ApiVersion.VOLUME_SUBPATH
+                : ApiVersion.OLDEST;
+    }
+
+    /** Returns warnings for what an engine with this API version, or with SELinux, would silently ignore. */
+    public static List<String> unheard(ContainerDefinition order, ApiVersion engine, boolean labels) {
+        var unheard = new ArrayList<String>();
+        boolean startInterval = order.spec()
+                .container()
+                .healthcheck()
+                .flatMap(Healthcheck::startInterval)
+                .isPresent();
+        if (startInterval && engine.compareTo(ApiVersion.START_INTERVAL) < 0) {
+            unheard.add("the health check's start_interval is ignored because it requires Docker Engine 25 or later");
+        }
+        order.files().stream()
+                .filter(file -> labels && !MountRequest.labelled(file))
+                .forEach(file -> unheard.add("the container may be unable to read " + file.target()
+                        + ": the engine cannot set an SELinux label on a file whose path contains a colon"));
+        return unheard;
+    }
+
+    /** Builds the endpoint settings for both create and connect requests. */
+    public static ObjectNode endpoint(Endpoint endpoint) {
+        var body = object();
+        var addresses = body.putObject("IPAMConfig")
+                .put("IPv4Address", endpoint.address().toString());
+        endpoint.ipv6().ifPresent(address -> addresses.put("IPv6Address", address.toString()));
+        body.put("MacAddress", endpoint.mac());
+        if (!endpoint.options().isEmpty()) {
+            body.set("DriverOpts", map(endpoint.options()));
+        }
+        return body;
+    }
+
+    private static void command(ObjectNode body, Command command) {
+        strings(body, "Entrypoint", command.entrypoint());
+        strings(body, "Cmd", command.arguments());
+        command.workingDirectory().ifPresent(directory -> body.put("WorkingDir", directory));
+        command.user().ifPresent(user -> body.put("User", user));
+        body.put("Tty", command.tty());
+        body.put("OpenStdin", command.openStdin());
+    }
+
+    private static ObjectNode healthcheck(Healthcheck check) {
+        var body = object();
+        strings(body, "Test", check.test());
+        check.interval().ifPresent(time -> body.put("Interval", time.toNanos()));
+        check.timeout().ifPresent(time -> body.put("Timeout", time.toNanos()));
+        check.startPeriod().ifPresent(time -> body.put("StartPeriod", time.toNanos()));
+        check.startInterval().ifPresent(time -> body.put("StartInterval", time.toNanos()));
+        check.retries().ifPresent(retries -> body.put("Retries", retries));
+        return body;
+    }
+
+    /** Exposes the service's ports. Only host-mode ports are also bound; routing mesh ports need no binding. */
+    private static void ports(ObjectNode body, ContainerDefinition order) {
+        var exposed = object();
+        order.spec().ports().forEach(port -> exposed.putObject(name(port)));
+        if (!exposed.isEmpty()) {
+            body.set("ExposedPorts", exposed);
+        }
+    }
+
+    private static ObjectNode bindings(ContainerDefinition order) {
+        var bindings = object();
+        for (var port : order.spec().ports()) {
+            if (port.mode() == PortSpec.PublishMode.HOST) {
+                bindings.withArrayProperty(name(port))
+                        .addObject()
+                        .put("HostIp", port.hostAddress().orElse(""))
+                        .put("HostPort", port.published().map(String::valueOf).orElse(""));
+            }
+        }
+        return bindings;
+    }
+
+    private static String name(PortSpec port) {
+        return port.target() + "/" + port.protocol().text();
+    }
+
+    private static ObjectNode host(ContainerDefinition order, EngineTraits engine) {
+        var spec = order.spec().container();
+        var host = object();
+        // The managers decide on restarts. A restart by the engine would hide the exit.
+        host.putObject("RestartPolicy").put("Name", "no");
+        networking(host, order);
+        host.set("PortBindings", bindings(order));
+        MountRequest.add(host, order, engine.labels());
+        privileges(host, spec.privileges());
+        addAccess(host, spec.access());
+        strings(host, "GroupAdd", spec.command().groups());
+        spec.command().init().ifPresent(init -> host.put("Init", init));
+        strings(
+                host,
+                "ExtraHosts",
+                spec.naming().hosts().stream()
+                        .map(entry -> entry.name() + ":" + entry.address())
+                        .toList());
+        spec.logDriver()
+                .ifPresent(driver ->
+                        host.putObject("LogConfig").put("Type", driver.name()).set("Config", map(driver.options())));
+        var limit = order.spec().resources().limit();
+        positive(host, "NanoCpus", limit.nanoCpus());
+        positive(host, "Memory", limit.memoryBytes());
+        positive(host, "PidsLimit", limit.pids());
+        return host;
+    }
+
+    /** On cluster networks the daemon supplies resolv.conf. Elsewhere the engine writes it. */
+    private static void networking(ObjectNode host, ContainerDefinition order) {
+        switch (order.networking()) {
+            case Networking.Own(var endpoints) -> {
+                host.put("NetworkMode", endpoints.getFirst().network());
+                endpoints.getFirst().nameServer().ifPresent(server -> embeddedResolver(host, server));
+            }
+            case Networking.Predefined(var mode) -> {
+                host.put("NetworkMode", mode);
+                var naming = order.spec().container().naming();
+                strings(host, "Dns", naming.servers());
+                strings(host, "DnsSearch", naming.search());
+                strings(host, "DnsOptions", naming.options());
+            }
+        }
+    }
+
+    /** Makes the engine's resolver at 127.0.0.11, which nginx and HAProxy configurations name, forward to the node's. */
+    private static void embeddedResolver(ObjectNode host, Ipv4Address server) {
+        strings(host, "Dns", List.of(server.toString()));
+        // Any option replaces those of the host. With the host's ndots, the engine would not forward single-label
+        // names.
+        strings(host, "DnsOptions", List.of("attempts:5"));
+    }
+
+    private static void privileges(ObjectNode host, Privileges privileges) {
+        strings(host, "CapAdd", privileges.capabilitiesAdded());
+        strings(host, "CapDrop", privileges.capabilitiesDropped());
+        strings(host, "SecurityOpt", privileges.securityOptions());
+        if (!privileges.sysctls().isEmpty()) {
+            host.set("Sysctls", map(privileges.sysctls()));
+        }
+        for (var ulimit : privileges.ulimits()) {
+            host.withArrayProperty("Ulimits")
+                    .addObject()
+                    .put("Name", ulimit.name())
+                    .put("Soft", ulimit.soft())
+                    .put("Hard", ulimit.hard());
+        }
+        host.put("ReadonlyRootfs", privileges.readOnlyRoot());
+        host.put("Privileged", privileges.privileged());
+        privileges.oomScoreAdjustment().ifPresent(score -> host.put("OomScoreAdj", score));
+        privileges.isolation().ifPresent(isolation -> host.put("Isolation", isolation));
+    }
+
+    private static void positive(ObjectNode body, String name, long value) {
+        if (value > 0) {
+            body.put(name, value);
+        }
+    }
+
+    public static void strings(ObjectNode body, String name, List<String> values) {
+        if (!values.isEmpty()) {
+            ArrayNode array = body.putArray(name);
+            values.forEach(array::add);
+        }
+    }
+
+    public static ObjectNode map(Map<String, String> values) {
+        var body = object();
+        values.forEach(body::put);
+        return body;
+    }
+
+    public static ObjectNode object() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+
+    /** Rounds up to whole seconds, the engine's unit. */
+    public static long seconds(Duration time) {
+        return time.plusMillis(999).toSeconds();
+    }
+
+    /** Adds a container's access to host devices and namespaces to the {@code HostConfig} of a create request. */
+    private static void addAccess(ObjectNode host, NodeAccess access) {
+        for (var device : access.devices()) {
+            host.withArrayProperty("Devices")
+                    .addObject()
+                    .put("PathOnHost", device.source())
+                    .put("PathInContainer", device.target())
+                    .put("CgroupPermissions", device.permissions());
+        }
+        strings(host, "DeviceCgroupRules", access.deviceRules());
+        if (access.sharedMemoryBytes() > 0) {
+            host.put("ShmSize", access.sharedMemoryBytes());
+        }
+        var namespaces = access.namespaces();
+        namespaces.process().ifPresent(mode -> host.put("PidMode", mode));
+        namespaces.ipc().ifPresent(mode -> host.put("IpcMode", mode));
+        namespaces.user().ifPresent(mode -> host.put("UsernsMode", mode));
+        namespaces.cgroup().ifPresent(mode -> host.put("CgroupnsMode", mode));
+        namespaces.uts().ifPresent(mode -> host.put("UTSMode", mode));
+        access.cgroupParent().ifPresent(parent -> host.put("CgroupParent", parent));
+        access.runtime().ifPresent(runtime -> host.put("Runtime", runtime));
+    }
+}

@@ -1,0 +1,90 @@
+package io.stackctl.node.docker.container;
+
+import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.ContainerDefinition.FileBind;
+import io.stackctl.spec.MountSpec;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Builds the mounts of a create request: the spec's mounts, then the task's files. */
+final class MountRequest {
+    private MountRequest() {}
+
+    /** {@code labels} means that the container can read only files that have its SELinux label. */
+    static void add(ObjectNode host, ContainerDefinition order, boolean labels) {
+        var mounts = host.putArray("Mounts");
+        for (var mount : order.mounts()) {
+            switch (mount) {
+                case MountSpec.Bind bind -> bind(host, mounts, bind);
+                case MountSpec.Volume volume -> volume(mounts, volume);
+                case MountSpec.Tmpfs tmpfs -> tmpfs(mounts, tmpfs);
+                case MountSpec.NamedPipe pipe -> mount(mounts, "npipe", pipe).put("Source", pipe.source());
+            }
+        }
+        for (var file : order.files()) {
+            if (labels && labelled(file)) {
+                // Only the short syntax can make the engine apply a private SELinux label.
+                host.withArrayProperty("Binds").add(file.source() + ":" + file.target() + ":ro,Z");
+                continue;
+            }
+            mounts.addObject()
+                    .put("Type", "bind")
+                    .put("Source", file.source().toString())
+                    .put("Target", file.target())
+                    .put("ReadOnly", true);
+        }
+    }
+
+    /** The short syntax cannot express a path that contains a colon. */
+    static boolean labelled(FileBind file) {
+        return !file.source().toString().contains(":") && !file.target().contains(":");
+    }
+
+    private static ObjectNode mount(ArrayNode mounts, String type, MountSpec mount) {
+        return mounts.addObject()
+                .put("Type", type)
+                .put("Target", mount.target())
+                .put("ReadOnly", mount.readOnly());
+    }
+
+    /**
+     * The short syntax creates a missing source on every engine version, but cannot express a path that contains a
+     * colon.
+     */
+    private static void bind(ObjectNode host, ArrayNode mounts, MountSpec.Bind bind) {
+        boolean colon = bind.source().contains(":") || bind.target().contains(":");
+        if (bind.createSource() && !colon) {
+            var options = (bind.readOnly() ? "ro" : "rw")
+                    + bind.propagation().map(mode -> "," + mode).orElse("");
+            host.withArrayProperty("Binds").add(bind.source() + ":" + bind.target() + ":" + options);
+            return;
+        }
+        var body = mount(mounts, "bind", bind).put("Source", bind.source());
+        var options = body.putObject("BindOptions");
+        bind.propagation().ifPresent(mode -> options.put("Propagation", mode));
+        if (bind.createSource()) {
+            options.put("CreateMountpoint", true);
+        }
+    }
+
+    private static void volume(ArrayNode mounts, MountSpec.Volume volume) {
+        var body = mount(mounts, "volume", volume);
+        volume.name().ifPresent(name -> body.put("Source", name));
+        var options = body.putObject("VolumeOptions");
+        options.put("NoCopy", volume.noCopy());
+        options.set("Labels", ContainerRequest.map(volume.labels()));
+        volume.subpath().ifPresent(path -> options.put("Subpath", path));
+        volume.driver()
+                .ifPresent(driver -> options.putObject("DriverConfig")
+                        .put("Name", driver.name())
+                        .set("Options", ContainerRequest.map(driver.options())));
+    }
+
+    private static void tmpfs(ArrayNode mounts, MountSpec.Tmpfs tmpfs) {
+        var options = mount(mounts, "tmpfs", tmpfs).putObject("TmpfsOptions");
+        if (tmpfs.sizeBytes() > 0) {
+            options.put("SizeBytes", tmpfs.sizeBytes());
+        }
+        tmpfs.mode().ifPresent(mode -> options.put("Mode", mode));
+    }
+}

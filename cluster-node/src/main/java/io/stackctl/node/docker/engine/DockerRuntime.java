@@ -1,0 +1,383 @@
+package io.stackctl.node.docker.engine;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.ContainerDefinition.Endpoint;
+import io.stackctl.node.docker.ContainerDefinition.Networking;
+import io.stackctl.node.docker.ContainerOperations;
+import io.stackctl.node.docker.ContainerRuntime;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.EngineDescription;
+import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.node.docker.EngineReader;
+import io.stackctl.node.docker.EngineVolumes;
+import io.stackctl.node.docker.FileOwners;
+import io.stackctl.node.docker.GatewayRank;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.LocalImage;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.RegistryImage;
+import io.stackctl.node.docker.RegistryLimits;
+import io.stackctl.node.docker.RegistryLogin;
+import io.stackctl.node.docker.ResolverDefaults;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.docker.StandaloneAttachment;
+import io.stackctl.node.docker.TaskInterface;
+import io.stackctl.node.docker.container.ContainerReader;
+import io.stackctl.node.docker.container.ContainerRequest;
+import io.stackctl.node.docker.container.EngineTraits;
+import io.stackctl.node.docker.exec.EngineContainerOperations;
+import io.stackctl.node.docker.http.EngineCall;
+import io.stackctl.node.docker.http.EngineHttp;
+import io.stackctl.node.docker.image.ImageName;
+import io.stackctl.node.docker.image.RegistryAccess;
+import io.stackctl.node.docker.logs.ContainerLogs;
+import io.stackctl.node.docker.network.EngineNetworks;
+import io.stackctl.node.docker.network.EngineResolver;
+import io.stackctl.node.docker.network.HiddenNetworks;
+import io.stackctl.node.docker.network.LegacyMacInterfaces;
+import io.stackctl.node.docker.volume.DockerVolumes;
+import io.stackctl.node.docker.volume.ExistingVolumes;
+import io.stackctl.node.docker.volume.SharedVolumes;
+import io.stackctl.spec.Subnet;
+import io.stackctl.view.NetworkAssignment;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A {@link ContainerRuntime} backed by the socket of a Docker Engine 20.10 or later. */
+public final class DockerRuntime implements ContainerRuntime {
+    private static final String LOGIN = "X-Registry-Auth";
+
+    private final EngineHttp http;
+    private final SharedVolumes sharedVolumes;
+    private final Owner owner;
+    private final EngineNetworks networks;
+    private final LegacyMacInterfaces interfaces;
+    private final EngineResolver resolver = new EngineResolver(Path.of("/"));
+
+    /** {@code address} is a URI such as {@code unix:///var/run/docker.sock}. Does not contact the engine. */
+    public DockerRuntime(URI address, Owner owner) {
+        this.http = new EngineHttp(address);
+        this.sharedVolumes = new SharedVolumes(http);
+        this.owner = owner;
+        this.networks = new EngineNetworks(http, owner);
+        this.interfaces = new LegacyMacInterfaces(http, owner);
+    }
+
+    @Override
+    public EngineDescription describe() throws RuntimeFailure {
+        var info = http.call(EngineCall.get("info").within(EngineLimits.DESCRIBE));
+        resolver.look(info);
+        return EngineReader.read(info, http.apiVersion(), sharedVolumes.names());
+    }
+
+    @Override
+    public ResolverDefaults resolverDefaults() throws RuntimeFailure {
+        resolver.look(http.info());
+        return resolver.defaults();
+    }
+
+    @Override
+    public List<InetAddress> nameServers() {
+        return resolver.servers();
+    }
+
+    @Override
+    public FileOwners fileOwners() throws RuntimeFailure {
+        return FileOwners.read(http.info(), lines("/etc/subuid"), lines("/etc/subgid"));
+    }
+
+    private static List<String> lines(String file) {
+        try {
+            return Files.readAllLines(Path.of(file));
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public Optional<LocalImage> image(String reference) throws RuntimeFailure {
+        return find(EngineCall.get("images", reference, "json")).map(LocalImage::read);
+    }
+
+    @Override
+    public void pull(String reference, Optional<RegistryLogin> login) throws RuntimeFailure {
+        var image = ImageName.parse(reference);
+        var call = EngineCall.post("images", "create")
+                .with("fromImage", image.repository())
+                .with("tag", image.version());
+        if (login.isPresent()) {
+            call = call.header(LOGIN, login.get().encoded());
+        }
+        try {
+            pull(call);
+        } catch (RuntimeFailure failure) {
+            throw RegistryAccess.told(failure);
+        }
+    }
+
+    private void pull(EngineCall call) throws RuntimeFailure {
+        try (var response = http.open(call);
+                var progress = EngineHttp.JSON.readerFor(JsonNode.class).<JsonNode>readValues(response.getBody())) {
+            while (progress.hasNextValue()) {
+                var error = progress.nextValue().path("error").asString("");
+                if (!error.isEmpty()) {
+                    throw new RuntimeFailure(Kind.BROKEN, error);
+                }
+            }
+        } catch (JacksonException failure) {
+            throw http.lost(failure);
+        }
+    }
+
+    /** The engine queries the registry as it would for a pull. */
+    @Override
+    public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login) throws RuntimeFailure {
+        if (ImageName.isId(reference)) {
+            return Optional.empty();
+        }
+        var call = EngineCall.get("distribution", reference, "json").within(RegistryLimits.ANSWER);
+        JsonNode found;
+        try {
+            found = http.call(
+                    login.map(known -> call.header(LOGIN, known.encoded())).orElse(call));
+        } catch (RuntimeFailure failure) {
+            throw failure.late()
+                    ? new RuntimeFailure(Kind.BROKEN, "no response within " + RegistryLimits.ANSWER.toSeconds() + " s")
+                    : RegistryAccess.told(failure);
+        }
+        var digest = found.path("Descriptor").path("digest").asString("");
+        if (digest.isEmpty()) {
+            throw new RuntimeFailure(Kind.BROKEN, "the response contains no digest");
+        }
+        return Optional.of(RegistryImage.read(digest, found.path("Platforms")));
+    }
+
+    @Override
+    public void ensureNetwork(NetworkAssignment network) throws RuntimeFailure {
+        networks.ensure(network);
+        // DNS is served on this network next, and even the first query must go to the right upstream servers.
+        resolver.look(http.info());
+    }
+
+    @Override
+    public Optional<GatewayRank> rank(NetworkId network) {
+        return networks.rank(network);
+    }
+
+    @Override
+    public List<TaskInterface> oddInterfaces() throws RuntimeFailure {
+        return interfaces.find();
+    }
+
+    @Override
+    public void removeNetwork(String id) throws RuntimeFailure {
+        networks.remove(id);
+    }
+
+    @Override
+    public Optional<String> ipv6Obstacle() {
+        return networks.ipv6Obstacle();
+    }
+
+    @Override
+    public List<String> networks() throws RuntimeFailure {
+        return networks.list();
+    }
+
+    @Override
+    public List<Subnet> hiddenSubnets() throws RuntimeFailure {
+        return Stream.concat(HiddenNetworks.of(http).subnets().stream(), networks.stuckSubnets().stream())
+                .toList();
+    }
+
+    @Override
+    public List<StandaloneAttachment> joined() throws RuntimeFailure {
+        return networks.joined();
+    }
+
+    @Override
+    public Created create(ContainerDefinition ordered) throws RuntimeFailure {
+        var order = ordered.with(networks.name(ordered.networking()));
+        var call = EngineCall.post("containers", "create")
+                .with("name", order.name())
+                .since(ContainerRequest.needs(order));
+        var engine = new EngineTraits(http.speak(call), EngineReader.confinedBy(http.info(), "selinux"));
+        try {
+            var made = http.call(call.sending(ContainerRequest.of(order, engine)));
+            var id = made.path("Id").asString("");
+            connect(id, order, connected(order, engine));
+            var warnings = new ArrayList<String>();
+            made.path("Warnings").forEach(warning -> warnings.add(warning.asString("")));
+            warnings.addAll(ContainerRequest.unheard(order, http.apiVersion(), engine.labels()));
+            warnings.addAll(ExistingVolumes.warnings(http, order.mounts()));
+            return new Created(id, warnings);
+        } catch (RuntimeFailure failure) {
+            if (failure.kind() != Kind.CONFLICT) {
+                throw failure;
+            }
+            var there = inspect(order.name())
+                    .filter(container -> container.label(Labels.TASK).equals(Optional.of(order.task())))
+                    .orElseThrow(() -> failure);
+            connect(there.container(), order, there.networks());
+            return new Created(there.container(), List.of());
+        }
+    }
+
+    private static List<String> connected(ContainerDefinition order, EngineTraits engine) {
+        return switch (order.networking()) {
+            case Networking.Own own ->
+                ContainerRequest.atCreation(own, engine).stream()
+                        .map(Endpoint::network)
+                        .toList();
+            case Networking.Predefined(var mode) -> List.of(mode);
+        };
+    }
+
+    /** Connects the networks that were not included in the create request. */
+    private void connect(String container, ContainerDefinition order, List<String> connected) throws RuntimeFailure {
+        if (order.networking() instanceof Networking.Own(var endpoints)) {
+            for (Endpoint endpoint : endpoints) {
+                if (!connected.contains(endpoint.network())) {
+                    var body = ContainerRequest.object().put("Container", container);
+                    body.set("EndpointConfig", ContainerRequest.endpoint(endpoint));
+                    http.call(EngineCall.post("networks", endpoint.network(), "connect")
+                            .sending(body));
+                }
+            }
+        }
+    }
+
+    @Override
+    public void start(String container) throws RuntimeFailure {
+        http.call(EngineCall.post("containers", container, "start"));
+    }
+
+    @Override
+    public void stop(String container, Duration grace) throws RuntimeFailure {
+        http.call(EngineCall.post("containers", container, "stop")
+                .with("t", Long.toString(ContainerRequest.seconds(grace)))
+                .within(grace.plus(EngineLimits.CALL)));
+    }
+
+    @Override
+    public void unpause(String container) throws RuntimeFailure {
+        http.call(EngineCall.post("containers", container, "unpause"));
+    }
+
+    @Override
+    public void rename(String container, String name) throws RuntimeFailure {
+        http.call(EngineCall.post("containers", container, "rename").with("name", name));
+    }
+
+    @Override
+    public void remove(String container) throws RuntimeFailure {
+        try {
+            http.call(EngineCall.delete("containers", container)
+                    .with("force", true)
+                    .with("v", true));
+        } catch (RuntimeFailure failure) {
+            if (failure.kind() != Kind.NOT_FOUND) {
+                throw failure;
+            }
+        }
+    }
+
+    @Override
+    public Optional<ContainerState> inspect(String container) throws RuntimeFailure {
+        return find(EngineCall.get("containers", container, "json")).map(ContainerReader::read);
+    }
+
+    @Override
+    public List<OwnContainer> containers() throws RuntimeFailure {
+        var call = EngineCall.get("containers", "json").with("all", true).with("filters", ours(filters()));
+        var found = new ArrayList<OwnContainer>();
+        for (var container : http.call(call)) {
+            found.add(new OwnContainer(
+                    container.path("Id").asString(""),
+                    container.path("Names").path(0).asString("").replaceFirst("^/", ""),
+                    container.path("Labels").path(Labels.TASK).asString(""),
+                    container.path("State").asString("").equals("running")));
+        }
+        return found;
+    }
+
+    /**
+     * Starts slightly in the past, because the engine responds before it subscribes and would lose events in between.
+     */
+    @Override
+    public EventStream events() throws RuntimeFailure {
+        var filters = filters();
+        filters.putArray("type").add("container").add("image").add("network");
+        var kinds = filters.putArray("event");
+        List.of(
+                        "start",
+                        "die",
+                        "health_status",
+                        "destroy",
+                        "kill",
+                        "pause",
+                        "unpause",
+                        "rename",
+                        "disconnect",
+                        "tag",
+                        "pull",
+                        "load",
+                        "import")
+                .forEach(kinds::add);
+        var since = Instant.now().minusSeconds(1).getEpochSecond();
+        return new EngineEvents(
+                http,
+                http.open(EngineCall.get("events")
+                        .with("since", Long.toString(since))
+                        // No label filter, because images do not carry the owner's labels.
+                        .with("filters", filters.toString())));
+    }
+
+    @Override
+    public LogStream logs(String container, LogQuery query) throws RuntimeFailure {
+        var state = inspect(container)
+                .orElseThrow(() -> new RuntimeFailure(Kind.NOT_FOUND, "No such container: " + container));
+        return new ContainerLogs(http, state).open(query);
+    }
+
+    @Override
+    public ContainerOperations uses(String container) {
+        return new EngineContainerOperations(http, container);
+    }
+
+    @Override
+    public Optional<EngineVolumes> volumes() {
+        return Optional.of(new DockerVolumes(http));
+    }
+
+    private static ObjectNode filters() {
+        return ContainerRequest.object();
+    }
+
+    private String ours(ObjectNode filters) {
+        return Labels.filter(filters, owner);
+    }
+
+    private Optional<JsonNode> find(EngineCall call) throws RuntimeFailure {
+        return http.find(call);
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}

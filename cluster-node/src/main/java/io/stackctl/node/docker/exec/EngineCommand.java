@@ -1,0 +1,77 @@
+package io.stackctl.node.docker.exec;
+
+import io.stackctl.node.docker.ApiVersion;
+import io.stackctl.node.docker.ContainerCommand;
+import io.stackctl.node.docker.ContainerCommand.MainProcess;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.container.ContainerRequest;
+import io.stackctl.node.docker.http.EngineCall;
+import io.stackctl.node.docker.http.EngineHttp;
+import io.stackctl.node.docker.http.EngineStream;
+import java.io.IOException;
+import java.util.Optional;
+
+/** An exec instance in a container. */
+record EngineCommand(EngineHttp http, String id) implements EngineProcessStream.Partner {
+    static ContainerCommand start(EngineHttp http, String container, ContainerCommand.Order order)
+            throws RuntimeFailure {
+        var body = ContainerRequest.object();
+        body.put("AttachStdin", order.input());
+        body.put("AttachStdout", true);
+        body.put("AttachStderr", true);
+        body.put("Tty", order.terminal().isPresent());
+        body.put("Privileged", order.privileged());
+        body.put("User", order.user());
+        body.put("WorkingDir", order.directory());
+        ContainerRequest.strings(body, "Env", order.environment());
+        ContainerRequest.strings(body, "Cmd", order.command());
+        var create = EngineCall.post("containers", container, "exec");
+        boolean sized = http.apiVersion().compareTo(ApiVersion.CONSOLE_SIZE) >= 0;
+        if (sized && order.terminal().isPresent()) {
+            create = create.since(ApiVersion.CONSOLE_SIZE);
+            var size = order.terminal().get();
+            body.putArray("ConsoleSize").add(size.rows()).add(size.columns());
+        }
+        var id = http.call(create.sending(body)).path("Id").asString("");
+        var start = ContainerRequest.object()
+                .put("Detach", false)
+                .put("Tty", order.terminal().isPresent());
+        var call = EngineCall.post("exec", id, "start");
+        try {
+            var stream = EngineStream.open(http.address(), call.target(http.speak(call)), start.toString());
+            var command = new EngineProcessStream(
+                    http, new EngineCommand(http, id), order.terminal().isPresent(), stream);
+            if (!sized && order.terminal().isPresent()) {
+                // Older engines accept the size only after the command has started.
+                command.resize(order.terminal().get());
+            }
+            return command;
+        } catch (IOException failure) {
+            throw http.lost(failure);
+        }
+    }
+
+    @Override
+    public EngineCall resizing() {
+        return EngineCall.post("exec", id, "resize");
+    }
+
+    @Override
+    public State state() throws RuntimeFailure {
+        var state = http.call(EngineCall.get("exec", id, "json"));
+        boolean running = state.path("Running").asBoolean(false);
+        return new State(
+                running,
+                state.path("ExitCode").asInt(0),
+                running
+                        ? Optional.of(new MainProcess(
+                                state.path("ContainerID").asString(""),
+                                state.path("Pid").asLong(0)))
+                        : Optional.empty());
+    }
+
+    @Override
+    public boolean hearsEndOfInput() {
+        return true;
+    }
+}

@@ -1,0 +1,48 @@
+package io.stackctl.node.docker.exec;
+
+import io.stackctl.node.docker.ContainerCommand;
+import io.stackctl.node.docker.ContainerOperations;
+import io.stackctl.node.docker.ContainerUsage;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.http.EngineCall;
+import io.stackctl.node.docker.http.EngineHttp;
+import java.util.Optional;
+
+/** Implements {@link ContainerOperations} with the Docker Engine API. */
+public record EngineContainerOperations(EngineHttp http, String container) implements ContainerOperations {
+    @Override
+    public ContainerCommand exec(ContainerCommand.Order order) throws RuntimeFailure {
+        return EngineCommand.start(http, container, order);
+    }
+
+    @Override
+    public ContainerCommand attach(boolean input) throws RuntimeFailure {
+        return EngineAttachment.start(http, container, input);
+    }
+
+    private EngineFiles files() {
+        return new EngineFiles(http, container);
+    }
+
+    @Override
+    public Optional<Kind> look(String path) throws RuntimeFailure {
+        return files().look(path);
+    }
+
+    @Override
+    public ContainerCommand take(String path) throws RuntimeFailure {
+        return files().take(path);
+    }
+
+    @Override
+    public ContainerCommand put(String folder) throws RuntimeFailure {
+        return files().put(folder);
+    }
+
+    @Override
+    public ContainerUsage usage() throws RuntimeFailure {
+        return ContainerUsage.of(http.call(EngineCall.get("containers", container, "stats")
+                .with("stream", "false")
+                .with("one-shot", true)));
+    }
+}

@@ -1,0 +1,129 @@
+package io.stackctl.node.docker.exec;
+
+import com.github.dockerjava.transport.DockerHttpClient.Response;
+import io.stackctl.cluster.Bytes;
+import io.stackctl.node.docker.ContainerCommand;
+import io.stackctl.node.docker.ContainerOperations;
+import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.http.EngineCall;
+import io.stackctl.node.docker.http.EngineHttp;
+import io.stackctl.node.docker.http.EngineStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+
+/** Copies files to and from a container as tar archives. */
+record EngineFiles(EngineHttp http, String container) {
+    private static final String STAT = "X-Docker-Container-Path-Stat";
+
+    /** Bits of Go's file mode. */
+    private static final long FOLDER = 1L << 31;
+
+    private static final long LINK = 1L << 27;
+
+    private EngineCall archive(EngineCall call, String path) {
+        return call.with("path", path);
+    }
+
+    Optional<ContainerOperations.Kind> look(String path) throws RuntimeFailure {
+        var there = path;
+        for (int link = 0; link <= EngineLimits.LINKS; link++) {
+            try (var response = http.open(archive(EngineCall.head("containers", container, "archive"), there))) {
+                var header = Optional.ofNullable(response.getHeader(STAT)).orElse("");
+                var stat = EngineHttp.JSON.readTree(
+                        new String(Base64.getDecoder().decode(header), StandardCharsets.UTF_8));
+                long mode = stat.path("mode").asLong(0);
+                if ((mode & LINK) == 0) {
+                    return Optional.of(
+                            (mode & FOLDER) == 0 ? ContainerOperations.Kind.FILE : ContainerOperations.Kind.FOLDER);
+                }
+                there = stat.path("linkTarget").asString("");
+            } catch (RuntimeFailure failure) {
+                if (failure.kind() == RuntimeFailure.Kind.NOT_FOUND) {
+                    return Optional.empty();
+                }
+                throw failure;
+            } catch (JacksonException | IllegalArgumentException unreadable) {
+                throw new RuntimeFailure(
+                        RuntimeFailure.Kind.BROKEN, "the engine returned invalid file information for " + path);
+            }
+        }
+        throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "too many levels of symbolic links: " + path);
+    }
+
+    ContainerCommand take(String path) throws RuntimeFailure {
+        return new Archive(http, http.open(archive(EngineCall.get("containers", container, "archive"), path)));
+    }
+
+    ContainerCommand put(String folder) throws RuntimeFailure {
+        var call = archive(EngineCall.put("containers", container, "archive"), folder)
+                .with("noOverwriteDirNonDir", true);
+        try {
+            return new Unpacking(http, EngineStream.upload(http.address(), call.target(http.speak(call))));
+        } catch (IOException failure) {
+            throw http.lost(failure);
+        }
+    }
+
+    private record Archive(EngineHttp http, Response response) implements ContainerCommand {
+        @Override
+        public Optional<Output> next() throws RuntimeFailure {
+            try {
+                var bytes = response.getBody().readNBytes(EngineLimits.STREAM_BYTES);
+                return bytes.length == 0 ? Optional.empty() : Optional.of(new Output(false, Bytes.of(bytes)));
+            } catch (IOException failure) {
+                throw http.lost(failure);
+            }
+        }
+
+        @Override
+        public int exitCode() {
+            return 0;
+        }
+
+        @Override
+        public void close() {
+            response.close();
+        }
+    }
+
+    /** {@link #next} waits for the engine's response, which arrives when extraction completes or fails. */
+    private record Unpacking(EngineHttp http, EngineStream stream) implements ContainerCommand {
+        @Override
+        public void write(byte[] input) {
+            try {
+                stream.writeChunk(input);
+            } catch (IOException refused) {
+                // The response carries the reason.
+            }
+        }
+
+        @Override
+        public void endInput() {
+            write(new byte[0]);
+        }
+
+        @Override
+        public Optional<Output> next() throws RuntimeFailure {
+            try {
+                stream.requireAgreement();
+                return Optional.empty();
+            } catch (IOException failure) {
+                throw http.lost(failure);
+            }
+        }
+
+        @Override
+        public int exitCode() {
+            return 0;
+        }
+
+        @Override
+        public void close() {
+            stream.close();
+        }
+    }
+}

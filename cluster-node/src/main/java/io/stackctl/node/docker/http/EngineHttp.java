@@ -1,0 +1,269 @@
+package io.stackctl.node.docker.http;
+
+import com.github.dockerjava.transport.DockerHttpClient;
+import com.github.dockerjava.transport.DockerHttpClient.Request;
+import com.github.dockerjava.transport.DockerHttpClient.Response;
+import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
+import io.stackctl.node.docker.ApiVersion;
+import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+
+/*
+ * docker-java's typed commands are not used, only its transport. Their enums drop unknown values (log drivers,
+ * capabilities of newer kernels), their models lack fields (bind options, volume subpaths), and they report only part
+ * of an error.
+ */
+
+/** An HTTP client for the engine that negotiates the API version. */
+public final class EngineHttp implements AutoCloseable {
+    public static final JsonMapper JSON = JsonMapper.shared();
+
+    private final URI engine;
+    private final String address;
+    private final DockerHttpClient client;
+    /** The engine's API versions. Queried again after an outage, because the engine may have been replaced. */
+    private volatile Optional<Offer> offered = Optional.empty();
+
+    /** The engine's {@code /info} response, cached until an outage. */
+    private volatile Optional<JsonNode> info = Optional.empty();
+
+    private volatile boolean closed;
+
+    /** The range of API versions that an engine supports. */
+    private record Offer(ApiVersion oldest, ApiVersion newest) {}
+
+    public EngineHttp(URI address) {
+        this(address, EngineLimits.CONNECTIONS);
+    }
+
+    /** {@code connections} limits concurrent connections; further calls wait for a free connection. */
+    public EngineHttp(URI address, int connections) {
+        this.engine = address;
+        this.address = address.toString();
+        this.client = new ZerodepDockerHttpClient.Builder()
+                .dockerHost(address)
+                .maxConnections(connections)
+                .connectionTimeout(EngineLimits.CONNECT)
+                .build();
+    }
+
+    public URI address() {
+        return engine;
+    }
+
+    /** Like {@link #call}, but returns empty if the object does not exist. */
+    public Optional<JsonNode> find(EngineCall call) throws RuntimeFailure {
+        try {
+            return Optional.of(call(call));
+        } catch (RuntimeFailure failure) {
+            if (failure.kind() == RuntimeFailure.Kind.NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
+    }
+
+    /** Returns the JSON response, or a missing node if it has no body. */
+    public JsonNode call(EngineCall call) throws RuntimeFailure {
+        return call.limit().isZero() ? answer(call) : within(call.limit(), call.toString(), () -> answer(call));
+    }
+
+    /**
+     * The engine's socket has no timeout, so the call runs on another thread that is abandoned if it takes too long.
+     */
+    public <T> T within(Duration limit, String description, Callable<T> call) throws RuntimeFailure {
+        var answer = new FutureTask<>(call);
+        var thread = Thread.ofVirtual().name("engine-call").start(answer);
+        try {
+            return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof RuntimeFailure ofEngine) {
+                throw ofEngine;
+            }
+            throw new IllegalStateException(failure.getCause());
+        } catch (TimeoutException late) {
+            thread.interrupt();
+            forget();
+            throw RuntimeFailure.unreachable(
+                    address,
+                    new IOException("no response to " + description + " within " + limit.toSeconds() + " s", late));
+        } catch (InterruptedException interrupted) {
+            thread.interrupt();
+            Thread.currentThread().interrupt();
+            throw RuntimeFailure.unreachable(address, interrupted);
+        }
+    }
+
+    private JsonNode answer(EngineCall call) throws RuntimeFailure {
+        try (var response = open(call)) {
+            var bytes = response.getBody().readAllBytes();
+            return bytes.length == 0 ? MissingNode.getInstance() : JSON.readTree(bytes);
+        } catch (IOException | JacksonException failure) {
+            throw lost(failure);
+        }
+    }
+
+    /** Opens a streaming response, which the caller must close. Throws on an error status. */
+    public Response open(EngineCall call) throws RuntimeFailure {
+        return open(call, speak(call));
+    }
+
+    /** Like {@link #open(EngineCall)}, with the API version that a client chose. */
+    public Response open(EngineCall call, ApiVersion version) throws RuntimeFailure {
+        var response = execute(request(call, call.target(version)));
+        int status = response.getStatusCode();
+        if (status < 400) {
+            return response;
+        }
+        try (response) {
+            throw new RuntimeFailure(kind(status), message(response, status));
+        }
+    }
+
+    private static Request request(EngineCall call, String target) {
+        var request = Request.builder().method(call.method()).path(target).putAllHeaders(call.headers());
+        call.body()
+                .ifPresent(json -> request.putHeader("Content-Type", "application/json")
+                        .bodyBytes(json.toString().getBytes(StandardCharsets.UTF_8)));
+        return request.build();
+    }
+
+    /** Returns the API version to use for this call. */
+    public ApiVersion speak(EngineCall call) throws RuntimeFailure {
+        var offer = offer();
+        var engine = offer.newest;
+        if (engine.compareTo(call.least()) < 0) {
+            throw new RuntimeFailure(
+                    Kind.REFUSED,
+                    "Docker Engine API version " + call.least() + " is required, but the engine at " + address
+                            + " supports only " + engine);
+        }
+        return ApiVersion.OURS.orNewer(call.least()).orNewer(offer.oldest).orOlder(engine);
+    }
+
+    /** The newest API version that the engine supports. */
+    public ApiVersion apiVersion() throws RuntimeFailure {
+        return offer().newest;
+    }
+
+    public boolean offers(ApiVersion version) throws RuntimeFailure {
+        var offer = offer();
+        return version.compareTo(offer.oldest) >= 0 && version.compareTo(offer.newest) <= 0;
+    }
+
+    /** Returns the cached {@code /info} response. Its counters may be outdated. */
+    public JsonNode info() throws RuntimeFailure {
+        var known = info;
+        if (known.isPresent()) {
+            return known.get();
+        }
+        var read = call(EngineCall.get("info").within(EngineLimits.DESCRIBE));
+        info = Optional.of(read);
+        return read;
+    }
+
+    private Offer offer() throws RuntimeFailure {
+        var known = offered;
+        if (known.isPresent()) {
+            return known.get();
+        }
+        try (var response =
+                execute(Request.builder().method("GET").path("/version").build())) {
+            var version = JSON.readTree(response.getBody());
+            var newest = ApiVersion.parse(version.path("ApiVersion").asString(""));
+            var oldest = version.path("MinAPIVersion").asString("");
+            var offer = new Offer(oldest.isEmpty() ? ApiVersion.OLDEST : ApiVersion.parse(oldest), newest);
+            offered = Optional.of(offer);
+            return offer;
+        } catch (JacksonException failure) {
+            throw lost(failure);
+        }
+    }
+
+    private Response execute(Request request) throws RuntimeFailure {
+        try {
+            return client.execute(request);
+        } catch (UncheckedIOException | CancellationException failure) {
+            throw lost(failure);
+        } catch (RuntimeException failure) {
+            // The transport wraps I/O errors. Anything else is a bug.
+            if (failure.getCause() instanceof IOException) {
+                throw lost(failure.getCause());
+            }
+            // During shutdown, the library throws its own exceptions because the connection pool is closed.
+            if (closed) {
+                throw lost(failure);
+            }
+            throw failure;
+        }
+    }
+
+    public RuntimeFailure lost(Throwable failure) {
+        forget();
+        // Jackson wraps I/O errors that occur while parsing.
+        var cause = failure instanceof JacksonIOException ? failure.getCause() : null;
+        return RuntimeFailure.unreachable(address, cause == null ? failure : cause);
+    }
+
+    private void forget() {
+        offered = Optional.empty();
+        info = Optional.empty();
+    }
+
+    static Kind kind(int status) {
+        return switch (status) {
+            case 404 -> Kind.NOT_FOUND;
+            case 409 -> Kind.CONFLICT;
+            default -> status < 500 ? Kind.REFUSED : Kind.BROKEN;
+        };
+    }
+
+    private static String message(Response response, int status) {
+        try (InputStream body = response.getBody()) {
+            return message(new String(body.readNBytes(EngineLimits.ERROR_BYTES), StandardCharsets.UTF_8), status);
+        } catch (IOException _) {
+            return message("", status);
+        }
+    }
+
+    /** Extracts the message from an error response body. */
+    static String message(String body, int status) {
+        var text = body.strip();
+        try {
+            var message =
+                    text.startsWith("{") ? JSON.readTree(text).path("message").asString("") : text;
+            return message.isEmpty() ? "the engine returned HTTP status " + status : message;
+        } catch (JacksonException cut) {
+            return text;
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        try {
+            client.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}

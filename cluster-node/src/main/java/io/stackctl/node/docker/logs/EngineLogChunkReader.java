@@ -1,0 +1,91 @@
+package io.stackctl.node.docker.logs;
+
+import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.limits.LogLimits;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * Parses the engine's log stream into chunks. Each chunk is framed with its stream and length, unless the container has
+ * a TTY. In both formats a chunk starts with a timestamp.
+ */
+final class EngineLogChunkReader {
+    private static final int STDERR = 2;
+    /** The stream number of the engine's own errors. */
+    private static final int ENGINE = 3;
+
+    private final DataInputStream input;
+    private final boolean terminal;
+    /** Whether a line is incomplete. Used only with a TTY, which has a single stream. */
+    private boolean inLine;
+
+    EngineLogChunkReader(InputStream input, boolean terminal) {
+        this.input = new DataInputStream(new BufferedInputStream(input));
+        this.terminal = terminal;
+    }
+
+    /**
+     * Waits for the next chunk; empty at the end.
+     *
+     * @throws RuntimeFailure with the engine's message if it cannot read the rest of the log
+     */
+    Optional<EngineLogChunk> next() throws IOException, RuntimeFailure {
+        try {
+            return terminal ? written() : framed();
+        } catch (EOFException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The eight-byte header holds the stream number, three padding bytes and the length. */
+    private Optional<EngineLogChunk> framed() throws IOException, RuntimeFailure {
+        int stream = input.readUnsignedByte();
+        input.skipNBytes(3);
+        int length = input.readInt();
+        if (length < 0 || length > LogLimits.FRAME_BYTES) {
+            throw new IOException(
+                    "the engine sent an oversized log frame of " + Integer.toUnsignedString(length) + " bytes");
+        }
+        var bytes = new byte[length];
+        input.readFully(bytes);
+        if (stream == ENGINE) {
+            throw ofEngine(bytes);
+        }
+        return Optional.of(EngineLogChunk.parse(bytes, stream == STDERR));
+    }
+
+    private Optional<EngineLogChunk> written() throws IOException, RuntimeFailure {
+        var bytes = new ByteArrayOutputStream();
+        int next = input.read();
+        while (next >= 0) {
+            bytes.write(next);
+            if (next == '\n' || bytes.size() == EngineLogChunk.STAMP + EngineLogChunk.FULL) {
+                break;
+            }
+            next = input.read();
+        }
+        if (bytes.size() == 0) {
+            return Optional.empty();
+        }
+        var piece = EngineLogChunk.parse(bytes.toByteArray(), false);
+        // Some log drivers have larger buffers, so the text continues without another timestamp.
+        if (piece.nanos().isEmpty() && !inLine) {
+            throw ofEngine(bytes.toByteArray());
+        }
+        inLine = !piece.ends();
+        return Optional.of(piece);
+    }
+
+    private static RuntimeFailure ofEngine(byte[] words) {
+        int length = Math.min(words.length, EngineLimits.ERROR_BYTES);
+        return new RuntimeFailure(Kind.BROKEN, new String(words, 0, length, StandardCharsets.UTF_8).strip());
+    }
+}

@@ -1,0 +1,183 @@
+package io.stackctl.node.docker.mount;
+
+import io.stackctl.cluster.Bytes;
+import io.stackctl.node.docker.ContainerDefinition.FileBind;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.view.AssignedFile;
+import io.stackctl.view.AssignedFile.Kind;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Stores the secret and config files of tasks on a tmpfs that the daemon mounts. Each task has a directory, and each
+ * file is bind-mounted onto its target. The files survive a daemon restart, so a restart needs no manager. A reboot
+ * clears them, and they are recreated for new containers.
+ */
+public final class SecretFiles {
+    private final Path root;
+
+    private SecretFiles(Path root) {
+        this.root = root;
+    }
+
+    /**
+     * Opens the store at a directory, and mounts a tmpfs there unless one exists. Any other file system is rejected.
+     */
+    public static SecretFiles at(Path folder, MemoryMount mount) throws IOException {
+        Files.createDirectories(folder);
+        if (!mount.mounted(folder)) {
+            mount.mount(folder);
+        }
+        if (!mount.mounted(folder)) {
+            throw new IOException(
+                    folder + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
+        }
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        return new SecretFiles(folder);
+    }
+
+    /** Supplies file contents. */
+    public interface Source {
+        /** Returns empty until the content has arrived. */
+        Optional<Bytes> find(AssignedFile file) throws RuntimeFailure;
+    }
+
+    /** The result of placing a task's files. */
+    public sealed interface Placed {
+        record Ready(List<FileBind> binds) implements Placed {
+            public Ready {
+                binds = List.copyOf(binds);
+            }
+        }
+
+        /** This file's content has not arrived yet. */
+        record Missing(AssignedFile file) implements Placed {}
+    }
+
+    /**
+     * Creates the task's missing files.
+     *
+     * @param resolvConf the resolv.conf of a container that uses the node's DNS server
+     * @throws RuntimeFailure if a user or group ID is not numeric, or the file system is full
+     */
+    public Placed place(String task, List<AssignedFile> files, Optional<String> resolvConf, Source contents)
+            throws RuntimeFailure {
+        try {
+            return placed(task, files, resolvConf, contents);
+        } catch (IOException failure) {
+            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "cannot write the task's files: " + failure);
+        }
+    }
+
+    private Placed placed(String task, List<AssignedFile> files, Optional<String> resolvConf, Source contents)
+            throws IOException, RuntimeFailure {
+        var folder = root.resolve(task);
+        var binds = new ArrayList<FileBind>();
+        Files.createDirectories(
+                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        for (int i = 0; i < files.size(); i++) {
+            var file = files.get(i);
+            var path = folder.resolve(Integer.toString(i));
+            if (!Files.exists(path)) {
+                var content = contents.find(file);
+                if (content.isEmpty()) {
+                    return new Placed.Missing(file);
+                }
+                write(
+                        path,
+                        content.get().toArray(),
+                        number("uid", file.reference().uid()),
+                        number("gid", file.reference().gid()),
+                        file.reference().mode());
+            }
+            binds.add(new FileBind(path, target(file)));
+        }
+        if (resolvConf.isPresent()) {
+            var path = folder.resolve("resolv.conf");
+            if (!Files.exists(path)) {
+                write(
+                        path,
+                        resolvConf.get().getBytes(StandardCharsets.UTF_8),
+                        (int) Files.getAttribute(root, "unix:uid"),
+                        (int) Files.getAttribute(root, "unix:gid"),
+                        0444);
+            }
+            binds.add(new FileBind(path, "/etc/resolv.conf"));
+        }
+        return new Placed.Ready(binds);
+    }
+
+    /** Returns the file's path in the container. */
+    public static String target(AssignedFile file) {
+        var target = file.reference().target();
+        if (target.startsWith("/")) {
+            return target;
+        }
+        return (file.content().kind() == Kind.SECRET ? "/run/secrets/" : "/") + target;
+    }
+
+    private static int number(String what, String text) throws RuntimeFailure {
+        try {
+            return Integer.parseUnsignedInt(text);
+        } catch (NumberFormatException _) {
+            throw new RuntimeFailure(
+                    RuntimeFailure.Kind.REFUSED, "the " + what + " of a secret or config must be a number: " + text);
+        }
+    }
+
+    /** Writes to a temporary name and renames last, so that an existing file is always complete. */
+    private static void write(Path path, byte[] content, int uid, int gid, int mode) throws IOException {
+        var unfinished = path.resolveSibling(path.getFileName() + ".new");
+        Files.deleteIfExists(unfinished);
+        var secret = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        try (var channel =
+                FileChannel.open(unfinished, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), secret)) {
+            var buffer = ByteBuffer.wrap(content);
+            while (buffer.hasRemaining()) {
+                channel.write(buffer);
+            }
+        }
+        Files.setAttribute(unfinished, "unix:uid", uid);
+        Files.setAttribute(unfinished, "unix:gid", gid);
+        Files.setAttribute(unfinished, "unix:mode", mode & 07777);
+        Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Deletes a task's files. Call only after removing its container, which mounts them. */
+    public void remove(String task) throws RuntimeFailure {
+        var folder = root.resolve(task);
+        try (var files = Files.list(folder)) {
+            for (var file : files.toList()) {
+                Files.deleteIfExists(file);
+            }
+            Files.deleteIfExists(folder);
+        } catch (NoSuchFileException _) {
+            // The task has no files.
+        } catch (IOException failure) {
+            throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "cannot remove the task's files: " + failure);
+        }
+    }
+
+    /** Returns the IDs of the tasks that have files. */
+    public SortedSet<String> tasks() throws IOException {
+        try (var folders = Files.list(root)) {
+            var tasks = new TreeSet<String>();
+            folders.forEach(folder -> tasks.add(folder.getFileName().toString()));
+            return tasks;
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.stackctl.node.docker.mount;
+
+import io.stackctl.node.docker.EngineLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Mounts a tmpfs with the {@code mount} command. */
+public final class TmpfsMount implements MemoryMount {
+    /** The end of umount's error for a directory that is not a mount point. */
+    private static final String NOT_THERE = "not mounted.";
+
+    private static final Path MOUNTS = Path.of("/proc/self/mounts");
+
+    @Override
+    public boolean mounted(Path folder) throws IOException {
+        var wanted = folder.toRealPath().toString();
+        for (var line : Files.readAllLines(MOUNTS)) {
+            var fields = line.split(" ", 4);
+            if (fields.length == 4
+                    && fields[2].equals("tmpfs")
+                    && unescaped(fields[1]).equals(wanted)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The kernel escapes whitespace and backslashes in paths as octal. */
+    private static String unescaped(String path) {
+        return path.replace("\\040", " ").replace("\\011", "\t").replace("\\134", "\\");
+    }
+
+    /**
+     * Disables swapping where the kernel supports it (6.4 and later). Does not use noexec, because configs often hold
+     * entrypoint scripts.
+     */
+    @Override
+    public void mount(Path folder) throws IOException {
+        var options = "mode=0700,nosuid,nodev,size=" + EngineLimits.SECRET_FILES_BYTES;
+        var first = MountCommand.run("mount", "-t", "tmpfs", "-o", options + ",noswap", "stackctl", folder.toString());
+        if (first.isEmpty()) {
+            return;
+        }
+        var second = MountCommand.run("mount", "-t", "tmpfs", "-o", options, "stackctl", folder.toString());
+        if (!second.isEmpty()) {
+            throw new IOException("cannot mount a tmpfs at " + folder + ": " + second);
+        }
+    }
+
+    @Override
+    public void unmount(Path folder) throws IOException {
+        var complaint = MountCommand.run("umount", folder.toString());
+        // The kernel also lists mounts that a later mount hides, which cannot be reached.
+        if (!complaint.isEmpty() && !complaint.endsWith(NOT_THERE)) {
+            throw new IOException("cannot unmount " + folder + ": " + complaint);
+        }
+    }
+
+    /** Makes the file system at {@code from} visible at {@code to} as well. */
+    public void bind(Path from, Path to) throws IOException {
+        MountCommand.require("mount", "--bind", from.toString(), to.toString());
+    }
+
+    /** Unmounts lazily. The memory is freed when the last process stops using it. */
+    public void detach(Path folder) throws IOException {
+        var complaint = MountCommand.run("umount", "-l", folder.toString());
+        if (!complaint.isEmpty()) {
+            throw new IOException("cannot unmount " + folder + ": " + complaint);
+        }
+    }
+}

@@ -1,0 +1,344 @@
+package io.stackctl.node.docker.network;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.node.docker.ContainerDefinition.Endpoint;
+import io.stackctl.node.docker.ContainerDefinition.Networking;
+import io.stackctl.node.docker.GatewayRank;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.docker.StandaloneAttachment;
+import io.stackctl.node.docker.container.ContainerRequest;
+import io.stackctl.node.docker.http.EngineCall;
+import io.stackctl.node.docker.http.EngineHttp;
+import io.stackctl.spec.Subnet;
+import io.stackctl.view.NetworkAssignment;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Creates and removes the cluster's networks on one engine. Most are named by their ID in the engine. Attachable
+ * networks use their cluster name, because users refer to them by it.
+ */
+public final class EngineNetworks {
+    private static final Logger LOG = LoggerFactory.getLogger(EngineNetworks.class);
+
+    /** The engine's error for an overlapping subnet, which does not name the other network. */
+    private static final String OVERLAP = "overlaps with other one on this address space";
+
+    /** The engine's error for a network that is in use. */
+    private static final String IN_USE = "has active endpoints";
+
+    private final EngineHttp http;
+    private final Owner owner;
+
+    /** Maps a network ID to its name in the engine, if the two differ. */
+    private final Map<String, String> names = new ConcurrentHashMap<>();
+
+    private final Map<NetworkId, GatewayRank> ranks = new ConcurrentHashMap<>();
+    private final Ipv6Obstacles ipv6;
+    private final StuckNetworks stuck = new StuckNetworks();
+
+    public EngineNetworks(EngineHttp http, Owner owner) {
+        this(http, owner, new Ipv6Obstacles());
+    }
+
+    EngineNetworks(EngineHttp http, Owner owner, Ipv6Obstacles ipv6) {
+        this.ipv6 = ipv6;
+        this.http = http;
+        this.owner = owner;
+    }
+
+    public void ensure(NetworkAssignment wanted) throws RuntimeFailure {
+        var network = ipv6.possible(wanted);
+        stuck.forget(network.id().value());
+        var there = find(network.id().value());
+        if (there.isPresent()) {
+            var known = there.get();
+            boolean whole = NetworkRequest.fits(known, network) && isNamed(known, network);
+            // A network that only lacks the settings for being attachable is recreated once no container uses it.
+            if (whole || (NetworkRequest.fitsTasks(known, network) && isUsed(known))) {
+                ipv6.note(network, NetworkRequest.hasIpv6(known, network));
+                ranks.put(network.id(), GatewayRank.read(known));
+                return;
+            }
+            clear(known, network);
+        }
+        if (stuck.overlap(network.subnet())) {
+            refuseStuck(network);
+        }
+        if (NetworkRequest.bridge(network)) {
+            refuseUsed(network);
+        }
+        try {
+            make(network);
+        } catch (RuntimeFailure failure) {
+            if (network.ipv6().isEmpty()) {
+                throw failure;
+            }
+            make(network.withoutIpv6());
+            ipv6.refuse(network, failure.text());
+            LOG.warn(
+                    "containers on this node get no IPv6 address on network {}: {}",
+                    network.spec().name(),
+                    failure.text());
+        }
+        ipv6.note(network, true);
+    }
+
+    /** Returns why local containers get no IPv6 addresses on IPv6 networks. */
+    public Optional<String> ipv6Obstacle() {
+        return ipv6.first();
+    }
+
+    public Optional<GatewayRank> rank(NetworkId network) {
+        return Optional.ofNullable(ranks.get(network));
+    }
+
+    /** Returns whether the network has the wanted name, or another network already has that name. */
+    private boolean isNamed(JsonNode there, NetworkAssignment network) throws RuntimeFailure {
+        var wanted = GatewayRank.wantedName(network);
+        return there.path("Name").asString("").equals(wanted)
+                || filtered("name", wanted)
+                        .valueStream()
+                        .anyMatch(other -> other.path("Name").asString("").equals(wanted));
+    }
+
+    /** The name filter also matches substrings. */
+    private JsonNode filtered(String filter, String value) throws RuntimeFailure {
+        var filters = ContainerRequest.object();
+        filters.putArray(filter).add(value);
+        return http.call(EngineCall.get("networks").with("filters", filters.toString()));
+    }
+
+    private void make(NetworkAssignment network) throws RuntimeFailure {
+        var id = network.id().value();
+        var name = GatewayRank.wantedName(network);
+        try {
+            make(network, name);
+        } catch (RuntimeFailure failure) {
+            if (failure.kind() != Kind.CONFLICT || name.equals(id)) {
+                throw failure;
+            }
+            LOG.warn(
+                    "only tasks can attach to network {} on this node: the local Docker Engine already has "
+                            + "another network with that name",
+                    name);
+            make(network, id);
+        }
+    }
+
+    private void make(NetworkAssignment network, String name) throws RuntimeFailure {
+        if (network.ipv6().isPresent()) {
+            new RouterAdvertisements(Path.of("/")).keep();
+        }
+        try {
+            var request = NetworkRequest.of(network, name, owner);
+            http.call(EngineCall.post("networks", "create").sending(request));
+            ranks.put(network.id(), GatewayRank.read(request));
+        } catch (RuntimeFailure failure) {
+            if (failure.text().contains(OVERLAP)) {
+                var user = HiddenNetworks.of(http).userOf(network.subnet());
+                refuseUsed(network, network.subnet().toString(), user.map(other -> "Docker network " + other));
+            }
+            throw failure;
+        }
+        note(network.id().value(), name);
+    }
+
+    private void note(String id, String name) {
+        if (name.equals(id)) {
+            names.remove(id);
+        } else {
+            names.put(id, name);
+        }
+    }
+
+    /** Returns the engine's description of the network, regardless of its name in the engine. */
+    private Optional<JsonNode> find(String id) throws RuntimeFailure {
+        var found = filtered("label", Labels.NETWORK + "=" + id);
+        if (found.isEmpty()) {
+            return http.find(EngineCall.get("networks", id));
+        }
+        note(id, found.path(0).path("Name").asString(id));
+        return Optional.of(found.path(0));
+    }
+
+    /** Includes stopped containers, which could not start without the network. */
+    private boolean isUsed(JsonNode network) throws RuntimeFailure {
+        var filters = ContainerRequest.object();
+        filters.putArray("network").add(network.path("Id").asString(""));
+        return !http.call(EngineCall.get("containers", "json").with("all", true).with("filters", filters.toString()))
+                .isEmpty();
+    }
+
+    /**
+     * Removes the existing network so that it can be recreated. Containers of another node on this engine are left
+     * alone. That node may be this host before it rejoined, or another daemon that shares the engine.
+     */
+    private void clear(JsonNode there, NetworkAssignment network) throws RuntimeFailure {
+        try {
+            delete(network.id().value());
+        } catch (RuntimeFailure failure) {
+            var other = there.path("Labels").path(Labels.NODE).asString("");
+            if (failure.kind() != Kind.CONFLICT
+                    || other.isEmpty()
+                    || other.equals(owner.node().value())) {
+                throw failure;
+            }
+            throw new RuntimeFailure(
+                    Kind.REFUSED,
+                    "containers of node " + other + " still use network "
+                            + network.spec().name()
+                            + " on this host; if this host used to be that node, remove them: docker rm -f $(docker ps -aq "
+                            + "--filter label=" + Labels.NODE + "=" + other + ")");
+        }
+    }
+
+    /** Tries to remove the stuck networks first, because the engine may have been restarted since. */
+    private void refuseStuck(NetworkAssignment network) throws RuntimeFailure {
+        for (var id : stuck.ids()) {
+            try {
+                remove(id);
+            } catch (RuntimeFailure failure) {
+                if (failure.kind() != Kind.CONFLICT) {
+                    throw failure;
+                }
+            }
+        }
+        if (stuck.overlap(network.subnet())) {
+            throw new RuntimeFailure(
+                    Kind.REFUSED,
+                    "subnet " + network.subnet() + " of network "
+                            + network.spec().name()
+                            + " is still held by an old network that the Docker Engine on this host refuses to remove "
+                            + "although no container uses it; restart the engine, or recreate the network with another "
+                            + "subnet");
+        }
+    }
+
+    /** Returns the subnets of unused networks that the engine refuses to remove. */
+    public List<Subnet> stuckSubnets() {
+        return stuck.subnets();
+    }
+
+    private static void refuseUsed(NetworkAssignment network) throws RuntimeFailure {
+        var own = Bridge.name(network.id());
+        refuseUsed(network, network.subnet().toString(), HostSubnetConflicts.userOf(network.subnet(), own));
+        if (network.ipv6().isPresent()) {
+            var ipv6 = network.ipv6().get();
+            refuseUsed(network, ipv6.toString(), HostSubnetConflicts.userOf(ipv6, own));
+        }
+    }
+
+    private static void refuseUsed(NetworkAssignment network, String subnet, Optional<String> user)
+            throws RuntimeFailure {
+        if (user.isPresent()) {
+            throw new RuntimeFailure(
+                    Kind.REFUSED,
+                    "subnet " + subnet + " of network " + network.spec().name() + " is in use on this host ("
+                            + user.get()
+                            + "); remove leftover networks (docker network prune), give the network another subnet, or use "
+                            + "another --default-addr-pool for the cluster");
+        }
+    }
+
+    /** Removes a network that is no longer wanted. */
+    public void remove(String id) throws RuntimeFailure {
+        try {
+            delete(id);
+        } catch (RuntimeFailure failure) {
+            if (failure.text().contains(IN_USE)) {
+                noteIfStuck(id);
+            }
+            throw failure;
+        }
+    }
+
+    private void delete(String id) throws RuntimeFailure {
+        try {
+            http.call(EngineCall.delete("networks", names.getOrDefault(id, id)));
+            names.remove(id);
+            ranks.remove(new NetworkId(id));
+            ipv6.forget(id);
+            stuck.forget(id);
+        } catch (RuntimeFailure failure) {
+            if (failure.kind() == Kind.NOT_FOUND) {
+                stuck.forget(id);
+                return;
+            }
+            // The engine reports a network in use as 403 Forbidden.
+            throw failure.kind() == Kind.REFUSED ? new RuntimeFailure(Kind.CONFLICT, failure.text()) : failure;
+        }
+    }
+
+    private void noteIfStuck(String id) throws RuntimeFailure {
+        var there = find(id);
+        if (there.isPresent() && !isUsed(there.get())) {
+            stuck.note(id, HiddenNetworks.subnetsOf(there.get()).toList());
+        }
+    }
+
+    /** Returns the IDs of the owned networks. */
+    public List<String> list() throws RuntimeFailure {
+        var ids = new ArrayList<String>();
+        var filters = Labels.filter(ContainerRequest.object(), owner);
+        for (var network : http.call(EngineCall.get("networks").with("filters", filters))) {
+            var name = network.path("Name").asString("");
+            var id = network.path("Labels").path(Labels.NETWORK).asString(name);
+            note(id, name);
+            ids.add(id);
+        }
+        stuck.keepOnly(ids);
+        return ids;
+    }
+
+    /** Translates network IDs to their names in the engine. */
+    public Networking name(Networking ordered) {
+        return switch (ordered) {
+            case Networking.Own(var endpoints) ->
+                new Networking.Own(endpoints.stream()
+                        .map(endpoint -> new Endpoint(
+                                names.getOrDefault(endpoint.network(), endpoint.network()),
+                                endpoint.address(),
+                                endpoint.options(),
+                                endpoint.ipv6().filter(_ -> ipv6.allow(endpoint.network())),
+                                endpoint.nameServer()))
+                        .toList());
+            case Networking.Predefined predefined -> predefined;
+        };
+    }
+
+    /** Returns the running containers on attachable networks that are not tasks. */
+    public List<StandaloneAttachment> joined() throws RuntimeFailure {
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        var filters = ContainerRequest.object();
+        var wanted = filters.putArray("network");
+        names.values().forEach(wanted::add);
+        var joined = new ArrayList<StandaloneAttachment>();
+        for (var container : http.call(EngineCall.get("containers", "json").with("filters", filters.toString()))) {
+            if (container.path("Labels").path(Labels.NODE).isMissingNode()) {
+                http.find(EngineCall.get("containers", container.path("Id").asString(""), "json"))
+                        .ifPresent(known -> joined.addAll(StandaloneAttachments.read(known, this::named)));
+            }
+        }
+        return joined;
+    }
+
+    private Optional<NetworkId> named(String name) {
+        return names.entrySet().stream()
+                .filter(entry -> entry.getValue().equals(name))
+                .map(entry -> new NetworkId(entry.getKey()))
+                .findFirst();
+    }
+}

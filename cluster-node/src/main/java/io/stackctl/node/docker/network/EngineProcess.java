@@ -1,0 +1,115 @@
+package io.stackctl.node.docker.network;
+
+import io.stackctl.node.docker.http.EngineHttp;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/**
+ * A running dockerd process, used to read settings that its API does not expose.
+ *
+ * @param folder its directory in {@code /proc}
+ * @param file its parsed daemon.json
+ */
+record EngineProcess(Path folder, List<String> arguments, JsonNode file) {
+    /**
+     * Finds the process by its data root, because containers may also run engines and the socket may belong to systemd.
+     */
+    static Optional<EngineProcess> find(Path processes, String dataRoot) {
+        try (var all = Files.list(processes)) {
+            return all.filter(EngineProcess::isEngine)
+                    .flatMap(folder -> read(folder).stream())
+                    .filter(engine -> engine.keeps(dataRoot))
+                    .findFirst();
+        } catch (IOException | UncheckedIOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isEngine(Path folder) {
+        try {
+            return Files.readString(folder.resolve("comm")).startsWith("dockerd");
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
+    private static Optional<EngineProcess> read(Path folder) {
+        try {
+            var arguments = List.of(Files.readString(folder.resolve("cmdline")).split("\0", -1));
+            var named = flag(arguments, "--config-file");
+            var file = inside(folder, named.isEmpty() ? "/etc/docker/daemon.json" : named.getLast());
+            return Optional.of(new EngineProcess(folder, arguments, json(file)));
+        } catch (IOException | InvalidPathException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static JsonNode json(Path file) {
+        try {
+            return Files.isRegularFile(file)
+                    ? EngineHttp.JSON.readTree(Files.readAllBytes(file))
+                    : MissingNode.getInstance();
+        } catch (IOException | JacksonException unreadable) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    /** Resolves a path as the process sees it. */
+    private static Path inside(Path folder, String path) {
+        return folder.resolve((path.startsWith("/") ? "root" : "cwd/") + path);
+    }
+
+    private boolean keeps(String dataRoot) {
+        var named = setting("--data-root", "data-root");
+        // With userns-remap, the engine reports a subdirectory of the configured data root.
+        var told = dataRoot.replaceFirst("/\\d+\\.\\d+$", "");
+        try {
+            return Files.isSameFile(
+                    inside(folder, named.isEmpty() ? "/var/lib/docker" : named.getLast()), Path.of(told));
+        } catch (IOException | InvalidPathException another) {
+            return false;
+        }
+    }
+
+    boolean runs() {
+        return isEngine(folder);
+    }
+
+    /** Reads a setting from the flags or the file. The engine refuses to start if it is set in both. */
+    List<String> setting(String flag, String key) {
+        var given = flag(arguments, flag);
+        var value = file.path(key);
+        var written = value.isArray() ? value.valueStream() : Stream.of(value);
+        return given.isEmpty()
+                ? written.filter(JsonNode::isString).map(JsonNode::asString).toList()
+                : given;
+    }
+
+    private static List<String> flag(List<String> arguments, String name) {
+        var values = new ArrayList<String>();
+        for (int i = 1; i < arguments.size(); i++) {
+            if (arguments.get(i - 1).equals(name)) {
+                values.add(arguments.get(i));
+            } else if (arguments.get(i).startsWith(name + "=")) {
+                values.add(arguments.get(i).substring(name.length() + 1));
+            }
+        }
+        return values;
+    }
+
+    /** Omits the settings, which may contain a proxy password. */
+    @Override
+    public String toString() {
+        return "EngineProcess[" + folder + "]";
+    }
+}

@@ -1,0 +1,97 @@
+package io.stackctl.node.docker.network;
+
+import io.stackctl.view.NetworkAssignment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Tracks why containers on this host cannot get IPv6 addresses on IPv6 networks. Such networks still work with IPv4.
+ */
+final class Ipv6Obstacles {
+    /** This path is the same in every network namespace, but its content is per namespace. */
+    private static final Path SWITCHED_OFF = Path.of("/proc/sys/net/ipv6/conf/all/disable_ipv6");
+
+    private final Path switchedOff;
+
+    /** The engine's error by network ID. IPv6 is not retried until the daemon restarts. */
+    private final Map<String, String> refused = new ConcurrentHashMap<>();
+
+    /** Names, by ID, of networks that were created here without IPv6 and still have containers. */
+    private final Map<String, String> older = new ConcurrentHashMap<>();
+
+    Ipv6Obstacles() {
+        this(SWITCHED_OFF);
+    }
+
+    /** {@code switchedOff} is the kernel's {@code disable_ipv6} file. */
+    Ipv6Obstacles(Path switchedOff) {
+        this.switchedOff = switchedOff;
+    }
+
+    /** Returns the network without IPv6 if this host cannot provide it. */
+    NetworkAssignment possible(NetworkAssignment network) {
+        // Without a tunnel there is no node firewall either, which is what isolates networks over IPv6.
+        return network.ipv6().isPresent()
+                        && (network.tunnel().isEmpty()
+                                || refused.containsKey(network.id().value())
+                                || ofMachine().isPresent())
+                ? network.withoutIpv6()
+                : network;
+    }
+
+    private Optional<String> ofMachine() {
+        try {
+            return Files.readString(switchedOff).strip().equals("0")
+                    ? Optional.empty()
+                    : Optional.of("IPv6 is disabled: sysctl net.ipv6.conf.all.disable_ipv6 is 1");
+        } catch (IOException none) {
+            return Optional.of("the kernel does not support IPv6");
+        }
+    }
+
+    void refuse(NetworkAssignment network, String words) {
+        refused.put(network.id().value(), words);
+    }
+
+    /** {@code has} is whether the existing network has the IPv6 subnet that it should have. */
+    void note(NetworkAssignment network, boolean has) {
+        if (has) {
+            older.remove(network.id().value());
+        } else {
+            older.put(network.id().value(), network.spec().name());
+        }
+    }
+
+    void forget(String network) {
+        refused.remove(network);
+        older.remove(network);
+    }
+
+    /** Returns whether containers can get IPv6 addresses on this network, if it has an IPv6 subnet. */
+    boolean allow(String network) {
+        return !refused.containsKey(network)
+                && !older.containsKey(network)
+                && ofMachine().isEmpty();
+    }
+
+    /** Returns the problem to fix first, if any. */
+    Optional<String> first() {
+        return ofMachine()
+                .or(() -> new TreeMap<>(refused)
+                        .values().stream()
+                                .findFirst()
+                                .map(words -> "the Docker Engine rejects IPv6 networks: " + words))
+                .or(
+                        () -> new TreeMap<>(older)
+                                .values().stream()
+                                        .findFirst()
+                                        .map(
+                                                name -> "containers still use network " + name
+                                                        + ", which an earlier version created without IPv6; the next update of their services replaces them"));
+    }
+}

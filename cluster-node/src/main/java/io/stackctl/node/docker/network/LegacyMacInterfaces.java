@@ -1,0 +1,63 @@
+package io.stackctl.node.docker.network;
+
+import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.EngineLimits;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.TaskInterface;
+import io.stackctl.node.docker.container.ContainerRequest;
+import io.stackctl.node.docker.http.EngineCall;
+import io.stackctl.node.docker.http.EngineHttp;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds tasks whose MAC address the engine chose. The first stackctl release connected additional networks after
+ * creating the container, and newer engines ignore the requested MAC address in that case.
+ */
+public final class LegacyMacInterfaces {
+    private final EngineHttp http;
+    private final Owner owner;
+
+    /** No new such tasks are created, so the engine is no longer queried once the last has ended. */
+    private volatile boolean over;
+
+    public LegacyMacInterfaces(EngineHttp http, Owner owner) {
+        this.http = http;
+        this.owner = owner;
+    }
+
+    public List<TaskInterface> find() throws RuntimeFailure {
+        if (over) {
+            return List.of();
+        }
+        var call = EngineCall.get("containers", "json")
+                .with("all", true)
+                .with("filters", Labels.filter(ContainerRequest.object(), owner))
+                .within(EngineLimits.DESCRIBE);
+        var found = new ArrayList<TaskInterface>();
+        boolean unstarted = false;
+        for (var container : http.call(call)) {
+            unstarted |= container.path("State").asString("").equals("created");
+            var task = container.path("Labels").path(Labels.TASK).asString("");
+            for (var network :
+                    container.path("NetworkSettings").path("Networks").properties()) {
+                var mac = network.getValue().path("MacAddress").asString("");
+                Ipv4Address.parse(network.getValue().path("IPAddress").asString(""))
+                        .filter(address -> isOdd(network.getKey(), address, mac))
+                        .ifPresent(address -> found.add(new TaskInterface(task, address, mac)));
+            }
+        }
+        over = found.isEmpty() && !unstarted;
+        return found;
+    }
+
+    /** The engine's default bridge is not connected to other nodes. */
+    private static boolean isOdd(String network, Ipv4Address address, String mac) {
+        var usual = new ContainerDefinition.Endpoint(network, address, Immutable.emptyMap()).mac();
+        return !network.equals("bridge") && !mac.isEmpty() && !mac.equalsIgnoreCase(usual);
+    }
+}

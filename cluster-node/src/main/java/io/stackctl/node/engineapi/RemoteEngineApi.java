@@ -1,0 +1,157 @@
+package io.stackctl.node.engineapi;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Revision;
+import io.stackctl.node.agent.thread.Threads;
+import io.stackctl.node.control.ControlPlane;
+import io.stackctl.node.engineapi.http.RemoteApiPort;
+import io.stackctl.node.limits.Limits;
+import io.stackctl.node.member.DockerApiAddress;
+import io.stackctl.node.member.Host;
+import io.stackctl.node.member.HostAddresses;
+import io.stackctl.node.member.MemberLimits;
+import io.stackctl.node.member.Membership;
+import io.stackctl.node.member.NodeConfig;
+import io.stackctl.node.trust.DockerApiGate;
+import io.stackctl.node.trust.DockerApiServerSubject;
+import io.stackctl.node.trust.NodeCertificate;
+import io.stackctl.node.trust.NodeCredentials;
+import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.node.trust.SigningRequest;
+import io.stackctl.node.trust.TrustException;
+import io.stackctl.node.trust.TrustLimits;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the Docker Engine API to remote clients while this node is a manager. Maintains the listening port and its
+ * server certificate, which lists the host's names and addresses.
+ */
+public final class RemoteEngineApi {
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteEngineApi.class);
+
+    private final DockerApiAddress address;
+    private final Membership member;
+    private final ControlPlane manager;
+    private final EngineApi api;
+    private final InstantSource clock = InstantSource.system();
+    private final Thread thread = Thread.ofVirtual().name("docker-tools").unstarted(this::run);
+    private Optional<ServerCertificate> shown = Optional.empty();
+    private Optional<RemoteApiPort> port = Optional.empty();
+    private String told = "";
+
+    /**
+     * The server certificate presented to clients.
+     *
+     * @param root the root certificate that it chains to
+     */
+    private record ServerCertificate(DockerApiGate gate, DockerApiServerSubject server, String root, Instant renewAt) {}
+
+    private RemoteEngineApi(DockerApiAddress address, Membership member, ControlPlane manager, EngineApi api) {
+        this.address = address;
+        this.member = member;
+        this.manager = manager;
+        this.api = api;
+    }
+
+    /** Starts serving if the daemon is configured to. Serving stops when the node stops being a manager. */
+    public static void serve(NodeConfig config, Membership member, Optional<EngineApi> api) {
+        if (config.tools().isPresent() && api.isPresent() && member.manager().isPresent()) {
+            var tools = new RemoteEngineApi(
+                    config.tools().get(), member, member.manager().get(), api.get());
+            member.beforeEnd(tools::close);
+            tools.thread.start();
+        }
+    }
+
+    private void run() {
+        var seen = Revision.ZERO;
+        try {
+            while (true) {
+                var state = manager.after(seen, MemberLimits.CONNECTION_CHECK);
+                seen = state.revision();
+                var pause = serve(state);
+                if (!pause.isZero()) {
+                    TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+                    seen = Revision.ZERO;
+                }
+            }
+        } catch (InterruptedException _) {
+            // The daemon is stopping, or the node is no longer a manager.
+        }
+    }
+
+    /**
+     * Brings the port and the certificate up to date. Returns the delay before the next attempt, or zero on success.
+     */
+    private Duration serve(ClusterState state) {
+        var own = member.credentials();
+        if (own.isEmpty() || state.trust().isEmpty()) {
+            return MemberLimits.PORT_RETRY;
+        }
+        shown.ifPresent(now -> now.gate.expel(state));
+        try {
+            var gate = gate(state, own.get());
+            if (port.isEmpty()) {
+                port = Optional.of(api.listen(address.listen(), gate));
+                LOG.info(
+                        "serving the Docker Engine API to remote clients on port {}",
+                        port.get().port());
+            }
+            told = "";
+            return Duration.ZERO;
+        } catch (TrustException | IOException failure) {
+            var reason = String.valueOf(failure.getMessage());
+            if (!reason.equals(told)) {
+                LOG.warn("cannot serve the Docker Engine API to remote clients: {}; retrying", reason);
+                told = reason;
+            }
+            return TrustLimits.RENEW_RETRY_FIRST;
+        }
+    }
+
+    private DockerApiGate gate(ClusterState state, NodeCredentials own) throws TrustException {
+        var server = new DockerApiServerSubject(
+                member.identity().node(), names(), member.identity().cluster());
+        var root = state.trust().orElseThrow().issuingRoot();
+        var before = shown.filter(now -> now.server.equals(server)
+                && now.root.equals(root)
+                && clock.instant().isBefore(now.renewAt));
+        if (before.isPresent()) {
+            return before.get().gate;
+        }
+        var request = SigningRequest.create();
+        var chain = manager.certify(server, request.encoded());
+        var gate = shown.isPresent() ? shown.get().gate : new DockerApiGate(own, request, chain, manager::state, clock);
+        gate.show(request, chain);
+        var now = clock.instant();
+        var life = Duration.between(now, NodeCertificate.expires(chain));
+        shown = Optional.of(new ServerCertificate(gate, server, root, now.plus(life.dividedBy(2))));
+        return gate;
+    }
+
+    private List<String> names() {
+        var reached = PeerAddress.parse(member.address()).map(PeerAddress::host);
+        return Stream.of(
+                        Stream.of("localhost", "127.0.0.1", Host.name()),
+                        reached.stream(),
+                        HostAddresses.own().stream(),
+                        address.names().stream())
+                .flatMap(names -> names)
+                .filter(DockerApiAddress::isName)
+                .toList();
+    }
+
+    private void close() {
+        Threads.end(List.of(thread), Limits.CLOSE_WAIT);
+        port.ifPresent(RemoteApiPort::close);
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * A node's published ports: a TCP and UDP proxy from a host port to the tasks that serve it. Entry point: {@link
- * io.stackctl.node.ingress.IngressProxy}.
- */
-@NullMarked
-package io.stackctl.node.ingress;
-
-import org.jspecify.annotations.NullMarked;

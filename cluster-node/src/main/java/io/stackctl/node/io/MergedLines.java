@@ -1,0 +1,150 @@
+package io.stackctl.node.io;
+
+import io.stackctl.node.limits.LogLimits;
+import io.stackctl.wire.proto.LogLine;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/*
+ * The next line is the earliest of the sources' first lines, once every source has a line or has ended. A reader that
+ * follows logs cannot wait for an idle source, so a line then waits only for a limited time, and an earlier line that
+ * arrives later appears after it.
+ */
+/** Merges the lines of several logs in timestamp order. A source that is far ahead of the reader blocks. */
+public final class MergedLines implements AutoCloseable {
+    private final int capacity;
+    private final Optional<Duration> patience;
+    private final Map<Integer, Source> sources = new TreeMap<>();
+    private int opened;
+    private boolean closed;
+
+    private record Waiting(LogLine line, long since) {}
+
+    private static final class Source {
+        private final Deque<Waiting> lines = new ArrayDeque<>();
+        private int weight;
+        private boolean ended;
+    }
+
+    /**
+     * Creates a merger with no sources.
+     *
+     * @param capacity the maximum buffered lines per source; long lines count as several
+     * @param patience how long a line waits for earlier lines; empty to wait indefinitely
+     */
+    public MergedLines(int capacity, Optional<Duration> patience) {
+        this.capacity = capacity;
+        this.patience = patience;
+    }
+
+    /** Returns how many lines this line counts as, so that the buffer is bounded in bytes as well as lines. */
+    public static int weight(LogLine line) {
+        return 1 + line.getText().size() / LogLimits.LINE_BYTES_AT_LEAST;
+    }
+
+    /** Adds a source. Lines already read are not held back for it. */
+    public synchronized int open() {
+        opened++;
+        sources.put(opened, new Source());
+        return opened;
+    }
+
+    /** Adds a source's next line, blocking until there is room. Lines from a source that has ended are dropped. */
+    public synchronized void put(int source, LogLine line) throws InterruptedException {
+        var own = sources.get(source);
+        while (own != null && !closed && own.weight >= capacity) {
+            wait();
+            own = sources.get(source);
+        }
+        if (own != null && !closed && !own.ended) {
+            own.lines.add(new Waiting(line, System.nanoTime()));
+            own.weight += weight(line);
+            notifyAll();
+        }
+    }
+
+    /** Marks the source as ended. */
+    public synchronized void end(int source) {
+        var own = sources.get(source);
+        if (own != null) {
+            own.ended = true;
+            tidy(source, own);
+            notifyAll();
+        }
+    }
+
+    /** Whether the source may still produce lines or has unread lines. */
+    public synchronized boolean isOpen(int source) {
+        return sources.containsKey(source);
+    }
+
+    /** Whether every source has ended and every line has been read. */
+    public synchronized boolean over() {
+        return sources.isEmpty();
+    }
+
+    /** Returns the next line, or empty if none is due within the limit or all sources are exhausted. */
+    public synchronized Optional<LogLine> next(Duration limit) throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        while (true) {
+            long now = System.nanoTime();
+            var due = untilDue(now);
+            if (due.isPresent() && due.get() <= 0) {
+                return Optional.of(takeEarliest());
+            }
+            long left = Math.min(end - now, due.orElse(Long.MAX_VALUE));
+            if (end - now <= 0 || sources.isEmpty()) {
+                return Optional.empty();
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, Math.max(1, left));
+        }
+    }
+
+    /** Returns the nanoseconds until the earliest line may be read, or empty while that depends on a source. */
+    private Optional<Long> untilDue(long now) {
+        if (!sources.isEmpty() && sources.values().stream().noneMatch(source -> source.lines.isEmpty())) {
+            return Optional.of(0L);
+        }
+        return patience.flatMap(most -> untilOver(most.toNanos(), now));
+    }
+
+    private Optional<Long> untilOver(long most, long now) {
+        return sources.values().stream()
+                .flatMap(source -> Optional.ofNullable(source.lines.peek()).stream())
+                .map(first -> most - (now - first.since))
+                .min(Comparator.naturalOrder());
+    }
+
+    private LogLine takeEarliest() {
+        var earliest = sources.entrySet().stream()
+                .filter(entry -> !entry.getValue().lines.isEmpty())
+                .min(Comparator.comparingLong(
+                        entry -> entry.getValue().lines.element().line().getNanos()))
+                .orElseThrow();
+        var line = earliest.getValue().lines.remove().line();
+        earliest.getValue().weight -= weight(line);
+        tidy(earliest.getKey(), earliest.getValue());
+        notifyAll();
+        return line;
+    }
+
+    private void tidy(int number, Source source) {
+        if (source.ended && source.lines.isEmpty()) {
+            sources.remove(number);
+        }
+    }
+
+    /** Discards all lines and unblocks all sources. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        sources.clear();
+        notifyAll();
+    }
+}

@@ -1,0 +1,5 @@
+/** Socket and RPC support shared by several parts of the daemon. */
+@NullMarked
+package io.stackctl.node.io;
+
+import org.jspecify.annotations.NullMarked;

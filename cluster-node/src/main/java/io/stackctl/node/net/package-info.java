@@ -1,5 +1,0 @@
-/** Socket and RPC support shared by several parts of the daemon. */
-@NullMarked
-package io.stackctl.node.net;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,385 @@
+package io.stackctl.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Trust;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.node.MemoryStore;
+import io.stackctl.node.agent.AgentFixture;
+import io.stackctl.node.agent.link.GrpcManagerLink;
+import io.stackctl.node.control.ControlPlane;
+import io.stackctl.node.control.api.ImageDigests;
+import io.stackctl.node.control.leader.Peers;
+import io.stackctl.node.control.request.InitializeCluster;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.io.EventLoops;
+import io.stackctl.node.limits.Limits;
+import io.stackctl.node.member.KnownManagers;
+import io.stackctl.node.trust.Authority;
+import io.stackctl.node.trust.Dialer;
+import io.stackctl.node.trust.JoinClient;
+import io.stackctl.node.trust.JoinToken;
+import io.stackctl.node.trust.NodeCertificate;
+import io.stackctl.node.trust.NodeCredentials;
+import io.stackctl.node.trust.NodePort;
+import io.stackctl.node.trust.PeerAddress;
+import io.stackctl.node.trust.SigningRequest;
+import io.stackctl.node.trust.TrustException;
+import io.stackctl.spec.Subnet;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.ControlGrpc;
+import io.stackctl.wire.proto.ListNodesRequest;
+import io.stackctl.wire.proto.NodeAvailabilityMessage;
+import io.stackctl.wire.proto.UpdateNodeRequest;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A manager and nodes that join it, in one process, using the real protocol and certificates. */
+class TwoNodesTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final NodeId MANAGER = new NodeId("manager1");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private final EventLoops loops = EventLoops.start(2);
+    private final MemoryStore store = new MemoryStore();
+    private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
+    private final Trust trust = Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE);
+    private ControlPlane manager;
+    private NodePort port;
+    private PeerAddress address;
+
+    @BeforeEach
+    void found() throws Exception {
+        manager = new ControlPlane(
+                store,
+                Peers.none(MANAGER),
+                new ImageDigests((_, _) -> Optional.empty()),
+                Optional::empty,
+                fatal::complete);
+        manager.start();
+        manager.found(
+                new InitializeCluster(
+                        new RequestId("found"),
+                        new ClusterId("cluster-1"),
+                        MANAGER,
+                        1,
+                        "manager-host",
+                        "127.0.0.1:2377",
+                        Node.Availability.ACTIVE,
+                        List.of(Subnet.parse("10.20.0.0/16").orElseThrow()),
+                        24,
+                        5,
+                        Duration.ofSeconds(5),
+                        trust,
+                        Optional.empty()),
+                LIMIT);
+        port = NodePort.open(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                loops,
+                managersOwn(),
+                manager::state,
+                InstantSource.system());
+        manager.serve(port);
+        address = new PeerAddress("127.0.0.1", port.port());
+    }
+
+    @AfterEach
+    void stop() {
+        port.close();
+        manager.close();
+        loops.close();
+        assertThat(fatal).isNotDone();
+    }
+
+    private JoinClient.Joined join(JoinToken token) throws TrustException {
+        var wish = new JoinClient.JoinParameters(
+                "request-" + System.nanoTime(),
+                token,
+                NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
+                "host-b",
+                ":7946");
+        return new JoinClient(loops, InstantSource.system())
+                .join(wish, List.of(new PeerAddress("127.0.0.1", 1), address));
+    }
+
+    private Node node(NodeId id) {
+        return store.state().nodes().get(id).orElseThrow();
+    }
+
+    /** A node that has joined, with its agent. */
+    private final class Worker implements AutoCloseable {
+        private final NodeCredentials credentials;
+        private final NodeId id;
+        private final KnownManagers managers;
+        private final AgentFixture bench;
+        private final AtomicInteger sessions = new AtomicInteger();
+
+        Worker() throws Exception {
+            credentials = join(token(Node.Role.WORKER)).credentials();
+            id = credentials.certificate().node();
+            var file = folder.resolve("managers-" + id);
+            KnownManagers.write(file, List.of(address));
+            managers = new KnownManagers(
+                    file, () -> Optional.of(new Dialer(loops, credentials)), Optional.empty(), _ -> {});
+            bench = new AgentFixture(
+                    new Owner(credentials.certificate().cluster(), id),
+                    folder.resolve(id.value()),
+                    new CountedLink(new GrpcManagerLink(managers), sessions),
+                    "127.0.0.1:1");
+        }
+
+        void await(Node.State wanted) {
+            Await.until(id + " is " + wanted, LIMIT, () -> node(id).status().state() == wanted);
+        }
+
+        @Override
+        public void close() {
+            bench.close();
+            managers.close();
+        }
+    }
+
+    @Test
+    void aMachineWithAWorkersTokenBecomesAWorker() throws Exception {
+        var joined = join(token(Node.Role.WORKER));
+        var certificate = joined.credentials().certificate();
+        assertThat(certificate.role()).isEqualTo(Node.Role.WORKER);
+        assertThat(certificate.cluster()).isEqualTo(new ClusterId("cluster-1"));
+        assertThat(node(certificate.node()).role()).isEqualTo(Node.Role.WORKER);
+        assertThat(node(certificate.node()).status().address()).isEqualTo("127.0.0.1:7946");
+        assertThat(joined.managers()).containsExactly(new PeerAddress("127.0.0.1", 2377));
+        assertThat(joined.warning()).isEmpty();
+    }
+
+    @Test
+    void aManagersTokenMakesAManager() throws Exception {
+        var certificate = join(token(Node.Role.MANAGER)).credentials().certificate();
+        assertThat(certificate.role()).isEqualTo(Node.Role.MANAGER);
+        assertThat(node(certificate.node()).role()).isEqualTo(Node.Role.MANAGER);
+    }
+
+    /** Returns the expired certificate of a node that joined and was then down for too long. */
+    private NodeCertificate ended(Node.Role role) throws TrustException {
+        return ExpiredCertificate.like(join(token(role)).credentials().certificate(), trust);
+    }
+
+    private NodeCertificate joinAgain(Node.Role token, NodeCertificate ended) throws TrustException {
+        return ExpiredCertificate.joinAgain(
+                new JoinClient(loops, InstantSource.system()), address, token(token), ended);
+    }
+
+    private JoinToken token(Node.Role role) {
+        return JoinToken.of(trust, role);
+    }
+
+    @Test
+    void aNodeWhoseCertificateHasEndedComesBackAsWhatItWas() throws Exception {
+        var worker = join(token(Node.Role.WORKER)).credentials().certificate();
+        var before = node(worker.node());
+        var ended = ExpiredCertificate.like(worker, trust);
+        assertThat(ended.holdsAt(Instant.now())).isFalse();
+
+        var back = joinAgain(Node.Role.WORKER, ended);
+
+        assertThat(back.subject()).isEqualTo(worker.subject());
+        assertThat(back.holdsAt(Instant.now())).isTrue();
+        assertThat(node(worker.node()).createdAt()).isEqualTo(before.createdAt());
+        assertThat(store.state().nodes().size()).isEqualTo(2);
+    }
+
+    @Test
+    void aTokenMakesNobodyAnotherNode() throws Exception {
+        var victim = ended(Node.Role.WORKER);
+        var thief = join(token(Node.Role.WORKER)).credentials().certificate();
+        var stolen = new NodeCertificate(thief.key(), victim.chain(), victim.subject());
+        assertThatThrownBy(() -> joinAgain(Node.Role.WORKER, stolen))
+                .hasMessage("the request does not come from node " + victim.node());
+        var request = SigningRequest.create();
+        var foreign = request.certified(Authority.create(Instant.now())
+                .issue(request.encoded(), victim.subject(), Trust.CERTIFICATE_LIFE_LEAST, Instant.now()));
+        assertThatThrownBy(() -> joinAgain(Node.Role.WORKER, foreign))
+                .hasMessage("the expired certificate was not issued by this swarm");
+    }
+
+    @Test
+    void aManagerComesBackWithAManagersTokenAloneAndARemovedNodeNotAtAll() throws Exception {
+        var manager = ended(Node.Role.MANAGER);
+        assertThatThrownBy(() -> joinAgain(Node.Role.WORKER, manager)).hasMessageContaining("join-token manager");
+        assertThat(joinAgain(Node.Role.MANAGER, manager).role()).isEqualTo(Node.Role.MANAGER);
+
+        var worker = ended(Node.Role.WORKER);
+        remove(worker.node());
+        assertThatThrownBy(() -> joinAgain(Node.Role.WORKER, worker))
+                .hasMessageContaining("was removed from the swarm");
+    }
+
+    @Test
+    void clocksThatDifferAreNamedAtAJoinAndRefusedWhenNoCertificateWouldHoldForBoth() throws Exception {
+        var wish = new JoinClient.JoinParameters(
+                "request-clock",
+                token(Node.Role.WORKER),
+                NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
+                "host-b",
+                ":7946");
+        InstantSource ahead = () -> Instant.now().plus(Duration.ofHours(2));
+        assertThatThrownBy(() -> new JoinClient(loops, ahead).join(wish, List.of(address)))
+                .hasMessageMatching(
+                        "this host's clock reads \\S+Z, but the manager's reads \\S+Z: certificates would be invalid on one of the hosts; synchronize their clocks");
+        assertThat(store.state().nodes().size()).isEqualTo(1);
+
+        InstantSource behind = () -> Instant.now().minus(Duration.ofMinutes(10));
+        var joined = new JoinClient(loops, behind).join(wish, List.of(address));
+        assertThat(joined.warning().orElseThrow())
+                .matches("this host's clock reads \\S+Z, but the manager's reads \\S+Z");
+    }
+
+    @Test
+    void aWrongSecretIsRefusedAndMakesNoNode() {
+        var token = JoinToken.of(trust.withSecret(Node.Role.WORKER, JoinToken.newSecret()), Node.Role.WORKER);
+        assertThatThrownBy(() -> join(token)).hasMessage("A valid join token is necessary to join this cluster");
+        assertThat(store.state().nodes().size()).isEqualTo(1);
+    }
+
+    @Test
+    void aManagerWithAnotherRootHearsNoToken() {
+        var other = Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE);
+        assertThatThrownBy(() -> join(JoinToken.of(other, Node.Role.WORKER)))
+                .hasMessageStartingWith("remote CA does not match fingerprint. Expected: ");
+    }
+
+    @Test
+    void aWorkerHasASessionAndNoWayToTheClustersCommands() throws Exception {
+        try (var worker = new Worker()) {
+            worker.await(Node.State.READY);
+            var channel = new Dialer(loops, worker.credentials).dial(address);
+            assertThatThrownBy(() -> ControlGrpc.newBlockingStub((io.grpc.Channel) channel)
+                            .listNodes(ListNodesRequest.getDefaultInstance()))
+                    .hasMessageContaining("PERMISSION_DENIED");
+            channel.shutdownNow();
+        }
+        // The node stays in the cluster, because its daemon announced that it will return.
+        assertThat(store.state().nodes().size()).isEqualTo(2);
+    }
+
+    @Test
+    void aMachineThatJoinsWaitsUntilSomebodyLeads() throws Exception {
+        store.follow();
+        var joining = CompletableFuture.supplyAsync(() -> {
+            try {
+                return join(token(Node.Role.WORKER));
+            } catch (TrustException e) {
+                throw new AssertionError(e);
+            }
+        });
+        assertThatThrownBy(() -> joining.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+        store.lead();
+        var joined = joining.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(node(joined.credentials().certificate().node()).role()).isEqualTo(Node.Role.WORKER);
+    }
+
+    @Test
+    void aLeaderThatIsElectedAgainIsGreetedAnewByItsNodes() throws Exception {
+        try (var worker = new Worker()) {
+            worker.await(Node.State.READY);
+            int before = worker.sessions.get();
+            store.follow();
+            store.lead();
+            Await.until("the worker opens a new session", LIMIT, () -> worker.sessions.get() > before);
+            worker.await(Node.State.READY);
+        }
+    }
+
+    @Test
+    void aNodeThatNothingChangesForKeepsItsSessionWhileOthersChangeAllTheTime() throws Exception {
+        try (var worker = new Worker()) {
+            worker.await(Node.State.READY);
+            var channel = new Dialer(loops, managersOwn()).dial(address);
+            var control = ControlGrpc.newBlockingStub((io.grpc.Channel) channel);
+            // Run for longer than a node waits for a message from its manager.
+            long end =
+                    System.nanoTime() + Limits.MANAGER_SILENCE.multipliedBy(2).toNanos();
+            for (int change = 0; System.nanoTime() - end < 0; change++) {
+                var _ = control.updateNode(UpdateNodeRequest.newBuilder()
+                        .setRequestId("change-" + change)
+                        .setNode(MANAGER.value())
+                        .addAddLabels(Pairs.message("change", String.valueOf(change)))
+                        .build());
+            }
+            channel.shutdownNow();
+            assertThat(worker.sessions).hasValue(1);
+        }
+    }
+
+    @Test
+    void aWorkerThatLeavesIsDownAtOnce() throws Exception {
+        try (var worker = new Worker()) {
+            worker.await(Node.State.READY);
+            worker.bench.leave();
+            Await.until(
+                    "the worker is down",
+                    Duration.ofSeconds(4),
+                    () -> node(worker.id).status().state() == Node.State.DOWN);
+        }
+    }
+
+    @Test
+    void aNodeThatIsRemovedLosesItsSession() throws Exception {
+        try (var worker = new Worker()) {
+            worker.await(Node.State.READY);
+            remove(worker.id);
+            Await.until(
+                    "the worker is removed", LIMIT, () -> !store.state().nodes().contains(worker.id));
+            var channel = new Dialer(loops, worker.credentials).dial(address);
+            assertThatThrownBy(() -> ControlGrpc.newBlockingStub((io.grpc.Channel) channel)
+                            .listNodes(ListNodesRequest.getDefaultInstance()))
+                    .hasMessageContaining("was removed from swarm");
+            channel.shutdownNow();
+        }
+    }
+
+    private void remove(NodeId id) {
+        var credentials = managersOwn();
+        var channel = new Dialer(loops, credentials).dial(address);
+        try {
+            ControlGrpc.newBlockingStub((io.grpc.Channel) channel)
+                    .removeNode(io.stackctl.wire.proto.RemoveNodeRequest.newBuilder()
+                            .setRequestId("remove")
+                            .setNode(id.value())
+                            .setForce(true)
+                            .build());
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private NodeCredentials managersOwn() {
+        try {
+            var request = SigningRequest.create();
+            var certificate = request.certified(manager.certify(MANAGER, request.encoded()));
+            return NodeCredentials.of(certificate, trust.root());
+        } catch (TrustException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.stackctl.node.agent;
+
+import io.stackctl.fixtures.node.FakeRuntime;
+import io.stackctl.node.agent.link.ManagerLink;
+import io.stackctl.node.docker.Owner;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A test cluster node: an agent on a fake engine, with any link to its manager. */
+public final class AgentFixture implements AutoCloseable {
+    private final WorkerFixture bench;
+    private final Agent agent;
+
+    public AgentFixture(Owner owner, Path folder, ManagerLink link, String address) throws IOException {
+        bench = new WorkerFixture(folder.resolve("secrets"), owner);
+        agent = new Agent(
+                new Agent.Settings(owner, 1, 1, address),
+                link,
+                bench.worker,
+                bench.reporter,
+                bench.engine,
+                _ -> {},
+                new LocalState(folder.resolve("agent/picture")));
+        agent.start();
+    }
+
+    public FakeRuntime engine() {
+        return bench.engine;
+    }
+
+    /** Stops the node's daemon and announces that the node is leaving permanently. */
+    public void leave() {
+        agent.leave();
+    }
+
+    @Override
+    public void close() {
+        agent.close();
+        bench.close();
+    }
+}

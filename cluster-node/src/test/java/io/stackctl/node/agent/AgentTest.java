@@ -1,0 +1,408 @@
+package io.stackctl.node.agent;
+
+import static io.stackctl.fixtures.AssignmentBuilder.task;
+import static io.stackctl.node.agent.WorkerFixture.LIMIT;
+import static io.stackctl.node.agent.WorkerFixture.picture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Phase;
+import io.stackctl.fixtures.AssignmentBuilder;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.NodeStateBuilder;
+import io.stackctl.node.docker.ContainerState;
+import io.stackctl.node.docker.ContainerState.Condition;
+import io.stackctl.spec.FileReference;
+import io.stackctl.view.AssignedFile.ContentKey;
+import io.stackctl.view.AssignedFile.Kind;
+import io.stackctl.view.NodePicture;
+import io.stackctl.wire.proto.AgentMessage;
+import io.stackctl.wire.proto.ContentKindMessage;
+import io.stackctl.wire.proto.ContentPiece;
+import io.stackctl.wire.proto.PhaseMessage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AgentTest {
+    @TempDir
+    Path folder;
+
+    private final FakeManager manager = new FakeManager();
+    private final List<Long> served = new CopyOnWriteArrayList<>();
+    private final AtomicInteger refused = new AtomicInteger();
+    private volatile boolean planeWorks = true;
+    private WorkerFixture bench;
+    private Agent agent;
+
+    @BeforeEach
+    void open() {
+        bench = new WorkerFixture(folder.resolve("secrets"));
+        agent = newAgent();
+    }
+
+    @AfterEach
+    void close() {
+        agent.close();
+        bench.close();
+    }
+
+    private Agent newAgent() {
+        return new Agent(
+                new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""),
+                manager,
+                bench.worker,
+                bench.reporter,
+                bench.engine,
+                this::serve,
+                new LocalState(folder.resolve("agent/picture")));
+    }
+
+    private void serve(NodePicture picture) throws IOException {
+        if (!planeWorks) {
+            refused.incrementAndGet();
+            throw new IOException("port 80 is taken");
+        }
+        served.add(picture.revision().value());
+    }
+
+    @Test
+    void aSessionBeginsWithWhoTheNodeIs() throws IOException {
+        agent.start();
+
+        var hello = heard(AgentMessage::hasHello).getHello();
+        assertThat(hello.getNodeId()).isEqualTo("node-1");
+        assertThat(hello.getDescription().getEngine().getVersion()).isEqualTo("28.0.0");
+        assertThat(hello.getRevision()).isZero();
+    }
+
+    @Test
+    void aPictureIsWorkedOnServedAndReported() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+
+        manager.tell(picture(7).with(task("t1")).build());
+
+        heard(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+        assertThat(heard(AgentMessage::hasApplied).getApplied().getRevision()).isEqualTo(7);
+        assertThat(served).containsExactly(7L);
+    }
+
+    @Test
+    void whatChangedIsAddedToThePictureBefore() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+        var first = picture(1).with(task("t1")).build();
+        manager.tell(first);
+
+        manager.tell(first, picture(2).with(task("t1")).with(task("t2")).build());
+
+        bench.await("t1", Phase.RUNNING);
+        bench.await("t2", Phase.RUNNING);
+    }
+
+    @Test
+    void aContentThatComesInPiecesIsPutTogether() throws IOException {
+        agent.start();
+        assertThat(heard(AgentMessage::hasHello).getHello().getTakesPieces()).isTrue();
+        var owner = Files.getAttribute(folder, "unix:uid").toString();
+        var group = Files.getAttribute(folder, "unix:gid").toString();
+        manager.tell(picture(1)
+                .with(task("t1")
+                        .file(
+                                new ContentKey(Kind.CONFIG, "config-1"),
+                                new FileReference("site", Optional.empty(), "/site", owner, group, 0444)))
+                .build());
+
+        manager.tell(piece(0, "hello "));
+        bench.awaitMessage("t1", "waiting for the content of config site");
+        manager.tell(piece(6, "world"));
+
+        bench.await("t1", Phase.RUNNING);
+        assertThat(bench.engine.orderOf("t1").files().getFirst().source()).hasContent("hello world");
+    }
+
+    private static ContentPiece piece(int offset, String text) {
+        return ContentPiece.newBuilder()
+                .setKind(ContentKindMessage.CONTENT_KIND_CONFIG)
+                .setId("config-1")
+                .setSize("hello world".length())
+                .setOffset(offset)
+                .setContent(ByteString.copyFromUtf8(text))
+                .build();
+    }
+
+    @Test
+    void aGapInTheSequenceEndsTheSessionAndANewOneBegins() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+        var first = picture(1).build();
+        manager.tell(first);
+        manager.skipSequence();
+
+        manager.tell(first, picture(3).with(task("t1")).build());
+
+        Await.until("a second session", LIMIT, () -> manager.sessions() == 2);
+        assertThat(bench.engine.of("t1")).isEmpty();
+    }
+
+    @Test
+    void everyStatusIsToldAgainInANewSession() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(1).with(task("t1")).build());
+        heard(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+        manager.heard.clear();
+
+        manager.endSession();
+
+        heard(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+    }
+
+    @Test
+    void reportsThatWereNotAcceptedAreSentAgainInTheNextSession() throws IOException {
+        manager.accepting = false;
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(1).with(task("t1")).build());
+        bench.await("t1", Phase.RUNNING);
+        heard(AgentMessage::hasReports);
+        manager.heard.clear();
+
+        manager.accepting = true;
+        manager.endSession();
+
+        heard(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+    }
+
+    @Test
+    void aSilentAgentStillSaysThatItIsThere() throws IOException {
+        agent.start();
+
+        heard(AgentMessage::hasHeartbeat);
+    }
+
+    @Test
+    void aManagerOfAnotherClusterIsNotFollowed() throws IOException {
+        manager.belongTo("cluster-2");
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(1).with(task("t1")).build());
+
+        Await.until("the agent reconnects", LIMIT, () -> manager.sessions() > 1);
+        assertThat(bench.engine.of("t1")).isEmpty();
+    }
+
+    @Test
+    void namesAndPortsAreServedFromDiskBeforeAManagerIsReached() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(9).with(task("t1")).build());
+        bench.await("t1", Phase.RUNNING);
+        heard(AgentMessage::hasApplied);
+        Await.until("the status is on disk", LIMIT, this::runningIsKept);
+        agent.close();
+        bench.restartWorker();
+        manager.reachable = false;
+        manager.heard.clear();
+        served.clear();
+
+        agent = newAgent();
+        agent.start();
+
+        bench.await("t1", Phase.RUNNING);
+        Await.until("the saved state is applied", LIMIT, () -> served.equals(List.of(9L)));
+        assertThat(bench.engine.starts("t1")).isEqualTo(1);
+        manager.reachable = true;
+        assertThat(heard(AgentMessage::hasHello).getHello().getRevision()).isEqualTo(9);
+    }
+
+    /**
+     * Older state comes from a manager with an outdated disk, or one that a recovery excluded. A recovered manager may
+     * lack the latest revisions.
+     */
+    @Test
+    void aPictureOfAnEarlierTimeIsNotFollowedAlsoAfterARestart() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(9).with(task("t1")).build(), 9);
+        bench.await("t1", Phase.RUNNING);
+        Await.until("the status is on disk", LIMIT, this::runningIsKept);
+        agent.close();
+        bench.restartWorker();
+        int before = manager.sessions();
+        agent = newAgent();
+        agent.start();
+        Await.until("a session", LIMIT, () -> manager.sessions() > before);
+
+        manager.tell(picture(5).build(), 5);
+
+        Await.until("the agent tries another manager", LIMIT, () -> manager.sessions() > before + 1);
+        assertThat(manager.outdated.get()).isPositive();
+        bench.await("t1", Phase.RUNNING);
+        assertThat(served).doesNotContain(5L);
+
+        manager.tell(picture(8).with(task("t1")).with(task("t2")).build(), 10_000_008);
+        bench.await("t2", Phase.RUNNING);
+    }
+
+    /**
+     * Managers wait until every node has removed a task from DNS and load balancing, but not for a node that is down.
+     */
+    @Test
+    void aNodeThatComesBackStopsNoTaskToWhichItStillSendsItself() throws IOException {
+        var old = task("t1").on("front", "10.0.0.5");
+        var next = task("t2").on("front", "10.0.0.6");
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(served(1, old).with(old).build());
+        bench.await("t1", Phase.RUNNING);
+        Await.until("the status is on disk", LIMIT, this::runningIsKept);
+        agent.close();
+        bench.restartWorker();
+        manager.heard.clear();
+        agent = newAgent();
+        agent.start();
+        heard(AgentMessage::hasApplied);
+
+        planeWorks = false;
+        manager.tell(
+                served(2, next).with(old.desired(Desired.SHUTDOWN)).with(next).build());
+        Await.until("the agent keeps retrying the load balancer update", LIMIT, () -> refused.get() > 2);
+        assertThat(bench.engine.of("t1")).map(ContainerState::condition).contains(Condition.RUNNING);
+
+        planeWorks = true;
+        bench.await("t1", Phase.SHUTDOWN);
+        bench.await("t2", Phase.RUNNING);
+    }
+
+    private static NodeStateBuilder served(long revision, AssignmentBuilder task) {
+        return picture(revision).network("front", "10.0.0.0/24").serving(80, task);
+    }
+
+    private boolean runningIsKept() {
+        try {
+            return new LocalState(folder.resolve("agent/picture"))
+                    .read(WorkerFixture.NODE)
+                    .flatMap(kept -> Optional.ofNullable(kept.statuses().get(WorkerFixture.key("t1"))))
+                    .filter(status -> status.phase() == Phase.RUNNING)
+                    .isPresent();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    @Test
+    void aRevisionCountsAsAppliedOnlyWhenNamesAndPortsFollowIt() throws IOException {
+        planeWorks = false;
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(3).with(task("t1")).build());
+        heard(message -> reports(message, PhaseMessage.PHASE_RUNNING));
+        assertThat(manager.heard).noneMatch(AgentMessage::hasApplied);
+
+        planeWorks = true;
+
+        assertThat(heard(AgentMessage::hasApplied).getApplied().getRevision()).isEqualTo(3);
+    }
+
+    @Test
+    void anEngineThatGoesAwayIsTold() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(1).with(task("t1")).build());
+        bench.await("t1", Phase.RUNNING);
+
+        bench.engine.goDown("killed");
+
+        // A description with the host's networks may arrive first.
+        var described = heard(message -> message.hasDescribed()
+                        && !message.getDescribed().getDescription().hasEngine())
+                .getDescribed()
+                .getDescription();
+        assertThat(described.getMemoryBytes()).isPositive();
+    }
+
+    @Test
+    void aCleanStopSaysGoodbyeAndLeavesContainersAlone() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(1).with(task("t1")).build());
+        bench.await("t1", Phase.RUNNING);
+
+        agent.close();
+
+        heard(AgentMessage::hasGoodbye);
+        assertThat(bench.engine.of("t1")).isPresent();
+    }
+
+    @Test
+    void theLinesOfATaskArePublished() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(1).with(task("t1")).build());
+        bench.await("t1", Phase.RUNNING);
+        bench.engine.write("t1", "one", false);
+        bench.engine.write("t1", "two", true);
+
+        manager.askForLogs("t1");
+
+        Await.until(
+                "the end of the log stream",
+                LIMIT,
+                () -> manager.chunks.stream().anyMatch(chunk -> chunk.getLinesCount() == 0));
+        var lines = manager.chunks.stream()
+                .flatMap(chunk -> chunk.getLinesList().stream())
+                .toList();
+        assertThat(lines).extracting(line -> line.getText().toStringUtf8()).containsExactly("one", "two");
+        assertThat(lines.getLast().getStderr()).isTrue();
+        assertThat(manager.chunks.getLast().getError()).isEmpty();
+    }
+
+    @Test
+    void linesThatCannotBeHadAreExplainedAtTheEnd() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(1).build());
+
+        manager.askForLogs("t9");
+
+        Await.until("the end of the log stream", LIMIT, () -> !manager.chunks.isEmpty());
+        assertThat(manager.chunks.getLast().getError()).isEqualTo("task t9 is not on node node-1");
+    }
+
+    @Test
+    void whatIsKeptOnDiskIsForTheDaemonAlone() throws IOException {
+        agent.start();
+        heard(AgentMessage::hasHello);
+        manager.tell(picture(1).with(task("t1")).build());
+        heard(AgentMessage::hasApplied);
+
+        assertThat(Files.getAttribute(folder.resolve("agent/picture"), "unix:mode"))
+                .isEqualTo(0100600);
+    }
+
+    private static boolean reports(AgentMessage message, PhaseMessage phase) {
+        return message.getReports().getReportsList().stream()
+                .anyMatch(report -> report.getStatus().getPhase() == phase);
+    }
+
+    private AgentMessage heard(Predicate<AgentMessage> wanted) {
+        return Await.value(
+                "the manager receives the message",
+                LIMIT,
+                () -> Optional.<AgentMessage>empty()
+                        .or(() -> manager.heard.stream().filter(wanted).findFirst()));
+    }
+}

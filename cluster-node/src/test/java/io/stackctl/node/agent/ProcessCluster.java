@@ -1,0 +1,160 @@
+package io.stackctl.node.agent;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Trust;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.node.FakeRuntime;
+import io.stackctl.fixtures.node.MemoryStore;
+import io.stackctl.node.agent.link.GrpcManagerLink;
+import io.stackctl.node.control.ContainedBugs;
+import io.stackctl.node.control.ControlPlane;
+import io.stackctl.node.control.api.ImageDigests;
+import io.stackctl.node.control.leader.Peers;
+import io.stackctl.node.control.request.InitializeCluster;
+import io.stackctl.node.trust.Authority;
+import io.stackctl.node.trust.Caller;
+import io.stackctl.spec.Subnet;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A single-node cluster in this process: a manager with an in-memory log and an agent on a fake engine, using the real
+ * protocol.
+ */
+public final class ProcessCluster implements AutoCloseable {
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+
+    private final String name = UUID.randomUUID().toString();
+    private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
+    private final MemoryStore store = new MemoryStore();
+    private final ControlPlane manager;
+    private final WorkerFixture bench;
+    private final ManagedChannel link = channel();
+    private final Server server;
+    private final Path folder;
+    private Agent agent;
+    /**
+     * Gives each agent its own state file. The worker keeps running, so a later agent must not load what an earlier one
+     * saved.
+     */
+    private int agents;
+
+    public ProcessCluster(Path folder) throws Exception {
+        this(folder, (_, _) -> Optional.empty());
+    }
+
+    /** The manager resolves image digests with {@code registry}. */
+    public ProcessCluster(Path folder, ImageDigests.Registry registry) throws Exception {
+        manager = new ControlPlane(
+                store, Peers.none(WorkerFixture.NODE), new ImageDigests(registry), Optional::empty, fatal::complete);
+        var builder = InProcessServerBuilder.forName(name).intercept(Caller.local());
+        manager.services().forEach(builder::addService);
+        server = builder.build().start();
+        manager.start();
+        manager.found(
+                new InitializeCluster(
+                        new RequestId("found"),
+                        WorkerFixture.OWNER.cluster(),
+                        WorkerFixture.NODE,
+                        1,
+                        "node-a",
+                        "127.0.0.1",
+                        Node.Availability.ACTIVE,
+                        List.of(Subnet.parse("10.20.0.0/16").orElseThrow()),
+                        24,
+                        5,
+                        Duration.ofSeconds(5),
+                        Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE),
+                        Optional.empty()),
+                LIMIT);
+        bench = new WorkerFixture(folder.resolve("secrets"));
+        this.folder = folder;
+        agent = startAgent();
+        awaitNode(Node.State.READY);
+    }
+
+    private void awaitNode(Node.State wanted) {
+        Await.until(
+                "the node is " + wanted,
+                LIMIT,
+                () -> store.state()
+                        .nodes()
+                        .values()
+                        .anyMatch(node -> node.status().state() == wanted));
+    }
+
+    /** Stops the node's daemon permanently and waits for the manager to notice. Containers keep running. */
+    public void loseNode() {
+        agent.leave();
+        awaitNode(Node.State.DOWN);
+    }
+
+    private Agent startAgent() throws IOException {
+        var started = new Agent(
+                new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""),
+                new GrpcManagerLink(() -> link),
+                bench.worker,
+                bench.reporter,
+                bench.engine,
+                _ -> {},
+                new LocalState(folder.resolve("agent/picture-" + ++agents)));
+        started.start();
+        return started;
+    }
+
+    /** Ends the node's session as a daemon shutdown does, and opens a new one. */
+    public void restartAgent() throws IOException {
+        stopAgent();
+        resumeAgent();
+    }
+
+    public void stopAgent() {
+        agent.close();
+    }
+
+    public void resumeAgent() throws IOException {
+        agent = startAgent();
+    }
+
+    /** Simulates another manager being the leader for a moment. */
+    public void loseLead() {
+        store.follow();
+        store.lead();
+    }
+
+    /** A new channel to the manager; the caller closes it. */
+    public ManagedChannel channel() {
+        return InProcessChannelBuilder.forName(name).build();
+    }
+
+    public ClusterState state() {
+        return store.state();
+    }
+
+    public FakeRuntime engine() {
+        return bench.engine;
+    }
+
+    @Override
+    public void close() {
+        agent.close();
+        bench.close();
+        link.shutdownNow();
+        var bugs = manager.measures().bugs();
+        server.shutdownNow();
+        manager.close();
+        ContainedBugs.assertNone(bugs);
+    }
+}

@@ -1,0 +1,94 @@
+package io.stackctl.node.agent;
+
+import static io.stackctl.fixtures.AssignmentBuilder.task;
+import static io.stackctl.node.agent.WorkerFixture.picture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.stackctl.cluster.Phase;
+import io.stackctl.fixtures.Await;
+import io.stackctl.wire.proto.ExecEndOfInput;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.ExecOutput;
+import io.stackctl.wire.proto.ExecRequest;
+import io.stackctl.wire.proto.ExecStart;
+import io.stackctl.wire.proto.TerminalSizeMessage;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Relays an exec command between an engine and a client of the managers. */
+class TaskCommandsTest {
+    @TempDir
+    private Path folder;
+
+    private final FakeManager manager = new FakeManager();
+    private WorkerFixture bench;
+    private TaskCommands commands;
+
+    @BeforeEach
+    void runTask() {
+        bench = new WorkerFixture(folder);
+        commands = new TaskCommands(manager, bench.worker, bench.engine, bench.worker.processes());
+        bench.follow(picture(1).with(task("t1")));
+        bench.await("t1", Phase.RUNNING);
+    }
+
+    @AfterEach
+    void stop() {
+        commands.cancelAll();
+        bench.close();
+    }
+
+    @Test
+    void inputReachesTheCommandAndItsOutputAndCodeComeBack() {
+        start("t1");
+        manager.client.say(ExecInput.newBuilder().setInput(ByteString.copyFromUtf8("hello")));
+        manager.client.say(ExecInput.newBuilder()
+                .setSize(TerminalSizeMessage.newBuilder().setRows(40).setColumns(100)));
+        manager.client.say(ExecInput.newBuilder().setEnd(ExecEndOfInput.getDefaultInstance()));
+        assertThat(heard(4))
+                .containsExactly(
+                        ExecOutput.newBuilder().setRequestId("r1").build(),
+                        ExecOutput.newBuilder()
+                                .setOutput(ByteString.copyFromUtf8("hello"))
+                                .build(),
+                        ExecOutput.newBuilder()
+                                .setErrorOutput(ByteString.copyFrom(new byte[] {40, 100}))
+                                .build(),
+                        ExecOutput.newBuilder().setExitCode(7).build());
+        assertThat(bench.hungUp).isEmpty();
+    }
+
+    @Test
+    void aCommandWhoseClientIsGoneIsHungUpOn() {
+        start("t1");
+        manager.client.say(ExecInput.newBuilder().setInput(ByteString.copyFromUtf8("hello")));
+        heard(2);
+        manager.client.go();
+        Await.until("the command receives a hangup", WorkerFixture.LIMIT, () -> !bench.hungUp.isEmpty());
+        assertThat(bench.hungUp).allSatisfy(told -> assertThat(told).endsWith(" 4711"));
+    }
+
+    @Test
+    void aTaskThatIsNotHereIsTold() {
+        start("other");
+        assertThat(heard(2).getLast().getRefused()).isEqualTo("task other is no longer on this node");
+    }
+
+    private void start(String task) {
+        commands.start(ExecRequest.newBuilder()
+                .setId("r1")
+                .setStart(
+                        ExecStart.newBuilder().setTaskId(task).addCommand("cat").setInput(true))
+                .build());
+    }
+
+    private List<ExecOutput> heard(int count) {
+        Await.until(count + " messages", WorkerFixture.LIMIT, () -> manager.client.heard.size() >= count);
+        return manager.client.heard;
+    }
+}

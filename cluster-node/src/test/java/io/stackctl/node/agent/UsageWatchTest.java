@@ -1,0 +1,29 @@
+package io.stackctl.node.agent;
+
+import static io.stackctl.fixtures.AssignmentBuilder.task;
+import static io.stackctl.node.agent.WorkerFixture.picture;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.engine.DockerRuntime;
+import java.net.URI;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UsageWatchTest {
+    @Test
+    void anEngineThatIsAwayIsSaidToBe(@TempDir Path folder) {
+        try (var bench = new WorkerFixture(folder);
+                var absent =
+                        new DockerRuntime(URI.create("unix://" + folder.resolve("none.sock")), WorkerFixture.OWNER)) {
+            bench.follow(picture(1).with(task("t1")).with(task("t2")));
+            bench.await("t1", Phase.RUNNING);
+            var watch = new UsageWatch(bench.worker, absent);
+            assertThatThrownBy(watch::next)
+                    .isInstanceOf(RuntimeFailure.class)
+                    .hasMessageContaining("cannot reach the Docker Engine");
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package io.stackctl.node.agent;
+
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Status;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.NodeStateBuilder;
+import io.stackctl.fixtures.node.FakeMemoryMount;
+import io.stackctl.fixtures.node.FakeRuntime;
+import io.stackctl.node.agent.lease.Leases;
+import io.stackctl.node.agent.process.OpenPorts;
+import io.stackctl.node.agent.task.Contents;
+import io.stackctl.node.agent.task.LocalRoutingTracker;
+import io.stackctl.node.agent.task.NetworkJoiner;
+import io.stackctl.node.agent.task.Networks;
+import io.stackctl.node.agent.task.NodePublishedPorts;
+import io.stackctl.node.agent.task.RegistryCredentialCache;
+import io.stackctl.node.agent.task.Reporter;
+import io.stackctl.node.agent.task.StaleTaskBarrier;
+import io.stackctl.node.agent.task.TaskRunnerContext;
+import io.stackctl.node.agent.task.TaskSockets;
+import io.stackctl.node.docker.Owner;
+import io.stackctl.node.docker.image.Images;
+import io.stackctl.node.docker.mount.SecretFiles;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.view.AssignedFile.ContentKey;
+import io.stackctl.view.NodePicture;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A worker on a fake engine. The worker can be restarted; the engine and the files persist. */
+public final class WorkerFixture implements AutoCloseable {
+    public static final Duration LIMIT = Duration.ofSeconds(20);
+    public static final int ENGINE_TRIES = 3;
+    static final NodeId NODE = new NodeId("node-1");
+    static final Owner OWNER = new Owner(new ClusterId("cluster-1"), NODE);
+
+    public final FakeRuntime engine;
+    /** Ports that another process uses, each with its error message. */
+    final Map<Integer, String> takenPorts = new ConcurrentHashMap<>();
+
+    public final Set<Path> missingPaths = ConcurrentHashMap.newKeySet();
+    final SecretFiles files;
+    public final TestBootClock clock = new TestBootClock();
+    /** The ports that containers listen on; empty if they cannot be determined. */
+    public volatile Optional<OpenPorts> openPorts = Optional.empty();
+
+    public final AtomicInteger openPortsAsked = new AtomicInteger();
+
+    Reporter reporter = new Reporter();
+    /** Whether the engine responds, as seen by the stale task barrier. */
+    public volatile boolean engineAnswers = true;
+
+    public final AtomicInteger engineAsked = new AtomicInteger();
+    public Worker worker;
+
+    /** Commands that were sent a hangup, as container ID and process ID. */
+    final List<String> hungUp = new CopyOnWriteArrayList<>();
+
+    private final Owner owner;
+    private final Duration patience;
+    private final Path leaseFile;
+
+    public WorkerFixture(Path folder) {
+        this(folder, OWNER);
+    }
+
+    public WorkerFixture(Path folder, Owner owner) {
+        this(folder, owner, LIMIT);
+    }
+
+    /** {@code patience} is how long a returning worker waits for stale tasks, beyond their stop grace period. */
+    public WorkerFixture(Path folder, Duration patience) {
+        this(folder, OWNER, patience);
+    }
+
+    private WorkerFixture(Path folder, Owner owner, Duration patience) {
+        this.owner = owner;
+        this.patience = patience;
+        this.engine = new FakeRuntime(owner);
+        try {
+            files = SecretFiles.at(folder, new FakeMemoryMount());
+            leaseFile = Files.createTempDirectory("lease").resolve("lease");
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        engine.addImage("app:1");
+        worker = startWorker();
+    }
+
+    private Worker startWorker() {
+        var worker = new Worker(tools());
+        worker.start();
+        return worker;
+    }
+
+    public TaskRunnerContext tools() {
+        return new TaskRunnerContext(
+                owner,
+                engine,
+                new Images(engine),
+                files,
+                new Networks(engine, NetworkJoiner.NONE),
+                new NodePublishedPorts(frontend -> Optional.ofNullable(takenPorts.get(frontend.port()))),
+                new Contents(),
+                new RegistryCredentialCache(),
+                reporter,
+                new Leases(clock, leaseFile),
+                new StaleTaskBarrier(patience, this::engineAnswers),
+                new LocalRoutingTracker(),
+                new FakeProcesses(engine, this::openPorts, hungUp),
+                () -> Instant.EPOCH,
+                new TaskRunnerContext.Retry(ENGINE_TRIES, Duration.ofMillis(1), Duration.ofMillis(5)),
+                new Semaphore(AgentLimits.STARTS_IN_FLIGHT),
+                path -> !missingPaths.contains(path),
+                TaskSockets.UNCHANGED);
+    }
+
+    /** Simulates a daemon restart, which loses all in-memory state. */
+    public void restartWorker() {
+        worker.close();
+        reporter = new Reporter();
+        worker = startWorker();
+    }
+
+    private Optional<OpenPorts> openPorts() {
+        openPortsAsked.incrementAndGet();
+        return openPorts;
+    }
+
+    private boolean engineAnswers() {
+        engineAsked.incrementAndGet();
+        return engineAnswers;
+    }
+
+    public static NodeStateBuilder picture(long revision) {
+        return NodeStateBuilder.picture(NODE, revision);
+    }
+
+    public void follow(NodeStateBuilder picture) {
+        follow(picture.build(), Map.of());
+    }
+
+    public void follow(NodePicture picture, Map<ContentKey, Bytes> contents) {
+        worker.follow(picture, contents, true);
+    }
+
+    static TaskKey key(String task) {
+        return new TaskKey(new ServiceId("id-of-web"), new TaskId(task));
+    }
+
+    public Optional<Status> status(String task) {
+        return Optional.ofNullable(reporter.statuses().get(key(task)));
+    }
+
+    /** Waits until the task reports the phase. */
+    public Status await(String task, Phase phase) {
+        return Await.value(task + " is " + phase, LIMIT, () -> status(task).filter(status -> status.phase() == phase));
+    }
+
+    public Status awaitMessage(String task, String part) {
+        return Await.value(
+                task + " reports " + part,
+                LIMIT,
+                () -> status(task).filter(status -> status.message().contains(part)));
+    }
+
+    public void awaitGone(String task) {
+        Await.until(task + " has no container", LIMIT, () -> engine.of(task).isEmpty());
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+        try {
+            Files.deleteIfExists(leaseFile);
+            Files.deleteIfExists(leaseFile.getParent());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}

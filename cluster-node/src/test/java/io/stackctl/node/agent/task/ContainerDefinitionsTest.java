@@ -1,0 +1,68 @@
+package io.stackctl.node.agent.task;
+
+import static io.stackctl.fixtures.AssignmentBuilder.task;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.NodeId;
+import io.stackctl.fixtures.NodeStateBuilder;
+import io.stackctl.node.docker.ResolverDefaults;
+import io.stackctl.spec.Naming;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ContainerDefinitionsTest {
+    private static String resolvConf(
+            List<String> search, List<String> ofService, ResolverDefaults defaults, boolean internal) {
+        var picture = NodeStateBuilder.picture(new NodeId("node-1"), 1)
+                .network("shop", "10.1.0.0/24", internal)
+                .build();
+        var naming = new Naming(
+                Naming.DEFAULT.hostname(),
+                Naming.DEFAULT.domain(),
+                Naming.DEFAULT.hosts(),
+                Naming.DEFAULT.servers(),
+                search,
+                ofService);
+        var assignment = task("t1").on("shop", "10.1.0.5").naming(naming).build();
+        return ContainerDefinitions.resolvConf(
+                        assignment, List.copyOf(picture.networks().values()), defaults)
+                .orElseThrow();
+    }
+
+    private static String options(List<String> ofService) {
+        return resolvConf(List.of(), ofService, ResolverDefaults.NONE, false)
+                .lines()
+                .filter(line -> line.startsWith("options "))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * DNS is unavailable while the daemon restarts, so a resolver that gives up after two attempts would fail a
+     * request.
+     */
+    @Test
+    void aResolverAsksOftenUnlessTheServiceSaysHowOften() {
+        assertThat(options(List.of())).isEqualTo("options ndots:0 attempts:5");
+        assertThat(options(List.of("attempts:1", "edns0"))).isEqualTo("options ndots:0 attempts:1 edns0");
+    }
+
+    @Test
+    void whatAServiceLeavesOutIsTheMachines() {
+        var machine = new ResolverDefaults(List.of("corp.test"), List.of("edns0"));
+        assertThat(resolvConf(List.of(), List.of("rotate"), machine, false))
+                .endsWith("\nsearch corp.test\noptions ndots:0 attempts:5 rotate\n");
+        assertThat(resolvConf(List.of("shop.test"), List.of(), machine, false))
+                .endsWith("\nsearch shop.test\noptions ndots:0 attempts:5 edns0\n");
+        assertThat(resolvConf(List.of("."), List.of(), machine, false)).doesNotContain("search");
+        assertThat(resolvConf(List.of(), List.of(), machine, true)).doesNotContain("search");
+    }
+
+    @Test
+    void namesOfServicesAreAskedFirstWhateverTheMachineSays() {
+        var machine = new ResolverDefaults(
+                List.of("corp.test"), List.of("ndots:5", "no-tld-query", "attempts:1", "timeout:2"));
+        assertThat(resolvConf(List.of(), List.of(), machine, false)).endsWith("options ndots:0 attempts:5 timeout:2\n");
+        assertThat(resolvConf(List.of(), List.of("ndots:2"), machine, false)).endsWith("options attempts:5 ndots:2\n");
+    }
+}

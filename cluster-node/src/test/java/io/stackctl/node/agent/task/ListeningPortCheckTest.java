@@ -1,0 +1,206 @@
+package io.stackctl.node.agent.task;
+
+import static io.stackctl.fixtures.AssignmentBuilder.task;
+import static io.stackctl.node.agent.WorkerFixture.picture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Status;
+import io.stackctl.fixtures.AssignmentBuilder;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.node.FakeRuntime.Verb;
+import io.stackctl.node.agent.WorkerFixture;
+import io.stackctl.node.agent.process.OpenPorts;
+import io.stackctl.node.docker.ContainerState.Health;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.limits.AgentLimits;
+import io.stackctl.spec.NodeAccess;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.spec.PortSpec.Protocol;
+import io.stackctl.spec.PortSpec.PublishMode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When a task without a health check counts as running. */
+class ListeningPortCheckTest {
+    private static final Optional<OpenPorts> NOTHING = Optional.of(new OpenPorts(Set.of(), Set.of()));
+    private static final Optional<OpenPorts> WEB = Optional.of(new OpenPorts(Set.of(80), Set.of()));
+
+    /** A runtime with its own kernel. */
+    private static final NodeAccess SANDBOX =
+            new NodeAccess(List.of(), List.of(), 0, NodeAccess.Namespaces.OWN, Optional.empty(), Optional.of("runsc"));
+
+    @TempDir
+    Path folder;
+
+    private WorkerFixture bench;
+
+    @BeforeEach
+    void open() {
+        bench = new WorkerFixture(folder);
+        bench.openPorts = NOTHING;
+    }
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    @Test
+    void aTaskRunsOnceItListensAtAPortThatItsServicePublishes() {
+        bench.follow(picture(1).with(publishing(Protocol.TCP)));
+        passOnceAsked(AgentLimits.LISTEN_SILENCE);
+        assertThat(awaitError("nothing in the container is listening on port 80")
+                        .phase())
+                .isEqualTo(Phase.STARTING);
+
+        bench.openPorts = WEB;
+        assertThat(bench.await("t1", Phase.RUNNING).error()).isEmpty();
+    }
+
+    @Test
+    void oneThatNeverListensRunsAfterAWhileAndSaysSoUntilItDoes() {
+        bench.follow(picture(1).with(publishing(Protocol.TCP)));
+        passOnceAsked(AgentLimits.LISTEN_PATIENCE);
+        bench.await("t1", Phase.RUNNING);
+        awaitError("nothing in the container is listening on port 80");
+
+        bench.openPorts = WEB;
+        awaitNoError();
+    }
+
+    @Test
+    void oneThatListensOnItsLoopbackIsToldHowToBeReached() {
+        bench.openPorts = Optional.of(new OpenPorts(Set.of(), Set.of(80)));
+        bench.follow(picture(1).with(publishing(Protocol.TCP)));
+        passOnceAsked(AgentLimits.LISTEN_SILENCE);
+        awaitError("configure it to listen on 0.0.0.0");
+    }
+
+    @Test
+    void aComplaintEndsWhenATaskThatLivesOnGetsPortsThatSuitItsProgram() {
+        bench.openPorts = WEB;
+        var task = publishing("t1", 81, Protocol.TCP).on("back", "10.0.0.2");
+        bench.follow(picture(1).network("back", "10.0.0.0/24").with(task));
+        passOnceAsked(AgentLimits.LISTEN_PATIENCE);
+        bench.await("t1", Phase.RUNNING);
+        awaitError("nothing in the container is listening on port 81");
+
+        bench.follow(picture(2).network("back", "10.0.0.0/24").with(task).serving(8080, task));
+        awaitNoError();
+    }
+
+    @Test
+    void aTaskWhoseProcessCannotBeSeenAnyMoreDoesNotRun() {
+        bench.follow(picture(1).with(publishing(Protocol.TCP)));
+        awaitLooks(2);
+        bench.openPorts = Optional.empty();
+        awaitLooks(3);
+        assertThat(bench.status("t1")).map(Status::phase).hasValue(Phase.STARTING);
+        bench.engine.exit("t1", 3);
+        assertThat(bench.await("t1", Phase.FAILED).runningSince()).isEmpty();
+    }
+
+    @Test
+    void oneWithLittleTimeToGetIntoServiceIsNotKeptOutForLongerThanHalfOfIt() {
+        bench.follow(picture(1).with(publishing(Protocol.TCP).progressDeadline(Duration.ofSeconds(20))));
+        passOnceAsked(Duration.ofSeconds(10));
+        bench.await("t1", Phase.RUNNING);
+    }
+
+    @Test
+    void failuresOfTheEngineNowAndThenDoNotAddUpWhileItIsLookedAt() {
+        bench.follow(picture(1).with(publishing(Protocol.TCP)));
+        for (int i = 0; i < 2 * WorkerFixture.ENGINE_TRIES; i++) {
+            bench.engine.failNext(Verb.INSPECT, new RuntimeFailure(Kind.BROKEN, "busy"));
+            awaitLooks(2);
+        }
+        assertThat(bench.status("t1")).map(Status::phase).hasValue(Phase.STARTING);
+    }
+
+    @Test
+    void aComplaintIsLookedIntoEveryMinuteAtTheLeast() {
+        bench.follow(picture(1).with(publishing(Protocol.TCP)));
+        awaitLooks(1);
+        var listening = new ListeningPortCheck(bench.tools());
+        var container = bench.engine.of("t1").orElseThrow();
+        var task = publishing(Protocol.TCP).build();
+        assertThat(listening.ask(task, container).again()).hasValue(AgentLimits.LISTEN_LOOK);
+        bench.clock.pass(Duration.ofDays(3));
+        assertThat(listening.ask(task, container).again()).hasValue(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void whatAnEngineThatIsBackCouldNotSayIsSaidAgain() {
+        bench.follow(picture(1).with(publishing(Protocol.TCP)));
+        passOnceAsked(AgentLimits.LISTEN_PATIENCE);
+        bench.await("t1", Phase.RUNNING);
+        awaitError("nothing in the container is listening");
+        bench.engine.goDown("stopped");
+        awaitError("cannot reach the Docker Engine");
+
+        bench.engine.comeBack();
+        awaitError("nothing in the container is listening");
+        bench.openPorts = WEB;
+        awaitNoError();
+    }
+
+    @Test
+    void aTaskRunsAtOnceWithoutAPortThatCouldBeAskedFor() {
+        bench.follow(picture(1).with(task("t1")));
+        bench.await("t1", Phase.RUNNING);
+        bench.follow(picture(2).with(publishing("t2", 80, Protocol.UDP)));
+        bench.await("t2", Phase.RUNNING);
+        bench.follow(picture(3).with(publishing("t3", 80, Protocol.TCP).access(SANDBOX)));
+        bench.await("t3", Phase.RUNNING);
+        assertThat(bench.openPortsAsked).hasValue(0);
+    }
+
+    private static AssignmentBuilder publishing(Protocol protocol) {
+        return publishing("t1", 80, protocol);
+    }
+
+    private static AssignmentBuilder publishing(String task, int target, Protocol protocol) {
+        return task(task)
+                .port(new PortSpec(target, Optional.of(8080), protocol, PublishMode.INGRESS, Optional.empty()));
+    }
+
+    /** A task's listen timeout starts with the first check. */
+    private void passOnceAsked(Duration time) {
+        awaitLooks(2);
+        bench.clock.pass(time);
+    }
+
+    private void awaitLooks(int more) {
+        int enough = bench.openPortsAsked.get() + more;
+        Await.until("the ports were checked", WorkerFixture.LIMIT, () -> bench.openPortsAsked.get() >= enough);
+    }
+
+    private Status awaitError(String part) {
+        return Await.value(
+                "t1 reports " + part,
+                WorkerFixture.LIMIT,
+                () -> bench.status("t1")
+                        .filter(status -> status.error().orElse("").contains(part)));
+    }
+
+    private void awaitNoError() {
+        // Trigger a container event to avoid waiting for the next check.
+        bench.engine.health("t1", Health.NONE, "");
+        Await.until(
+                "t1 has no error",
+                WorkerFixture.LIMIT,
+                () -> bench.status("t1")
+                        .filter(status -> status.error().isEmpty())
+                        .isPresent());
+        assertThat(bench.await("t1", Phase.RUNNING).message()).isEqualTo("started");
+    }
+}

@@ -1,0 +1,371 @@
+package io.stackctl.node.agent.task;
+
+import static io.stackctl.fixtures.AssignmentBuilder.task;
+import static io.stackctl.node.agent.WorkerFixture.picture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Status;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.node.FakeRuntime.Verb;
+import io.stackctl.node.agent.WorkerFixture;
+import io.stackctl.node.docker.ContainerState.Condition;
+import io.stackctl.node.docker.ContainerState.Health;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.spec.Command;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Naming;
+import io.stackctl.spec.PortSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TaskRunnerTest {
+    @TempDir
+    Path folder;
+
+    private WorkerFixture bench;
+
+    @BeforeEach
+    void open() {
+        bench = new WorkerFixture(folder);
+    }
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    @Test
+    void aTaskRunsOnceItsContainerWasStarted() {
+        bench.follow(picture(1).network("front", "10.0.1.0/24").with(task("t1").on("front", "10.0.1.5")));
+
+        var status = bench.await("t1", Phase.RUNNING);
+
+        assertThat(status.message()).isEqualTo("started");
+        assertThat(status.container()).isPresent();
+        assertThat(bench.engine.of("t1").orElseThrow().name()).isEqualTo("web.1.t1");
+        assertThat(bench.engine.starts("t1")).isEqualTo(1);
+    }
+
+    @Test
+    void aTaskWantedReadyHasAContainerThatIsNotStarted() {
+        bench.follow(picture(1).with(task("t1").desired(Desired.READY)));
+
+        bench.await("t1", Phase.READY);
+        assertThat(bench.engine.of("t1").orElseThrow().condition()).isEqualTo(Condition.CREATED);
+
+        bench.follow(picture(2).with(task("t1")));
+
+        bench.await("t1", Phase.RUNNING);
+    }
+
+    @Test
+    void whatTheEngineCannotDoIsSaidOfTheTaskToItsEnd() {
+        bench.engine.warn("Memory limit discarded.");
+        bench.follow(picture(1).with(task("t1")));
+
+        assertThat(bench.await("t1", Phase.RUNNING).warnings()).containsExactly("Memory limit discarded.");
+        bench.engine.exit("t1", 1);
+        assertThat(bench.await("t1", Phase.FAILED).warnings()).containsExactly("Memory limit discarded.");
+    }
+
+    @Test
+    void exitCodeZeroCompletesATask() {
+        bench.follow(picture(1).with(task("t1")));
+        bench.await("t1", Phase.RUNNING);
+
+        bench.engine.exit("t1", 0);
+
+        assertThat(bench.await("t1", Phase.COMPLETE).message()).isEqualTo("finished");
+    }
+
+    @Test
+    void anotherExitCodeFailsItAndIsTold() {
+        bench.follow(picture(1).with(task("t1")));
+        bench.await("t1", Phase.RUNNING);
+
+        bench.engine.exit("t1", 137);
+
+        var status = bench.await("t1", Phase.FAILED);
+        assertThat(status.error()).contains("task: non-zero exit (137)");
+        assertThat(status.exitCode()).contains(137);
+        assertThat(bench.engine.of("t1")).as("kept for its logs").isPresent();
+    }
+
+    @Test
+    void aTaskWithAHealthCheckRunsWhenItIsFirstHealthy() {
+        bench.follow(picture(1).with(task("t1").checked()));
+        bench.await("t1", Phase.STARTING);
+        Await.until("the container was started", WorkerFixture.LIMIT, () -> bench.engine.starts("t1") == 1);
+
+        bench.engine.health("t1", Health.HEALTHY, "ok");
+
+        bench.await("t1", Phase.RUNNING);
+    }
+
+    @Test
+    void anUnhealthyContainerIsStoppedAndTheTaskFailsWithTheOutputOfTheCheck() {
+        bench.follow(picture(1).with(task("t1").checked()));
+        Await.until("the container was started", WorkerFixture.LIMIT, () -> bench.engine.starts("t1") == 1);
+        bench.engine.health("t1", Health.HEALTHY, "ok");
+        bench.await("t1", Phase.RUNNING);
+
+        bench.engine.health("t1", Health.UNHEALTHY, "connection refused\n");
+
+        var status = bench.await("t1", Phase.FAILED);
+        assertThat(status.error())
+                .contains("task: non-zero exit (143): dockerexec: unhealthy container: connection refused");
+        assertThat(bench.engine.of("t1").orElseThrow().condition()).isEqualTo(Condition.EXITED);
+    }
+
+    @Test
+    void anAbsentImageIsPulled() {
+        bench.engine.offerImage("app:2");
+
+        bench.follow(picture(1).with(task("t1").image("app:2")));
+
+        bench.await("t1", Phase.RUNNING);
+    }
+
+    @Test
+    void anImageThatCannotBeHadRejectsTheTaskWithTheEnginesWords() {
+        bench.follow(picture(1).with(task("t1").image("nowhere:1")));
+
+        var status = bench.await("t1", Phase.REJECTED);
+        assertThat(status.error()).contains("cannot pull image nowhere:1: pull access denied for nowhere:1");
+        assertThat(bench.engine.of("t1")).isEmpty();
+    }
+
+    @Test
+    void aTaskThatIsPullingCanBeStopped() {
+        bench.engine.hold(Verb.PULL);
+        bench.follow(picture(1).with(task("t1").image("app:2")));
+        bench.awaitMessage("t1", "pulling image app:2");
+
+        bench.follow(picture(2).with(task("t1").image("app:2").desired(Desired.SHUTDOWN)));
+
+        bench.await("t1", Phase.SHUTDOWN);
+        bench.engine.release(Verb.PULL);
+    }
+
+    @Test
+    void shutdownStopsTheContainerAndKeepsIt() {
+        bench.follow(picture(1).with(task("t1")));
+        bench.await("t1", Phase.RUNNING);
+
+        bench.follow(picture(2).with(task("t1").desired(Desired.SHUTDOWN)));
+
+        var status = bench.await("t1", Phase.SHUTDOWN);
+        assertThat(status.message()).isEqualTo("shutdown");
+        assertThat(status.exitCode()).contains(143);
+        assertThat(bench.engine.of("t1").orElseThrow().condition()).isEqualTo(Condition.EXITED);
+    }
+
+    @Test
+    void removalTakesContainerAndFilesAway() {
+        bench.follow(picture(1).with(task("t1")));
+        bench.await("t1", Phase.RUNNING);
+
+        bench.follow(picture(2).with(task("t1").desired(Desired.REMOVE)));
+
+        bench.await("t1", Phase.SHUTDOWN);
+        bench.awaitGone("t1");
+    }
+
+    @Test
+    void anEngineThatDoesNotAnswerIsWaitedForAndTheTaskSaysSo() {
+        bench.engine.goDown("connection refused");
+        bench.follow(picture(1).with(task("t1")));
+
+        var waiting = bench.awaitMessage("t1", "cannot reach the Docker Engine at fake: connection refused");
+        assertThat(waiting.phase()).isLessThan(Phase.READY);
+        assertThat(waiting.error()).as("what ps shows").contains(waiting.message());
+
+        bench.engine.comeBack();
+
+        var running = bench.await("t1", Phase.RUNNING);
+        assertThat(running.message()).isEqualTo("started");
+        assertThat(running.error()).isEmpty();
+    }
+
+    @Test
+    void aRunningTaskSaysStartedAgainAfterTheEngineWasAway() {
+        bench.follow(picture(1).with(task("t1")));
+        bench.await("t1", Phase.RUNNING);
+        bench.engine.fail(Verb.INSPECT, new RuntimeFailure(Kind.UNREACHABLE, "away"));
+        bench.engine.health("t1", Health.NONE, "");
+        assertThat(bench.awaitMessage("t1", "away").phase()).isEqualTo(Phase.RUNNING);
+
+        bench.engine.succeed(Verb.INSPECT);
+
+        assertThat(bench.awaitMessage("t1", "started").error()).isEmpty();
+    }
+
+    @Test
+    void whatWasMissedWhileTheEngineWasAwayIsFoundWhenItIsBack() {
+        bench.follow(picture(1).with(task("t1")));
+        bench.await("t1", Phase.RUNNING);
+
+        bench.engine.goDown("restarting");
+        bench.engine.exitUnheard("t1", 1);
+        bench.engine.comeBack();
+
+        bench.await("t1", Phase.FAILED);
+    }
+
+    @Test
+    void aFailureThatMayPassIsMetWithAnotherTry() {
+        bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "device busy"));
+        bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "device busy"));
+
+        bench.follow(picture(1).with(task("t1")));
+
+        bench.await("t1", Phase.RUNNING);
+    }
+
+    @Test
+    void aFailureThatDoesNotPassEndsTheTaskAfterSomeTries() {
+        for (int i = 0; i < 3; i++) {
+            bench.engine.failNext(Verb.CREATE, new RuntimeFailure(Kind.BROKEN, "disk full"));
+        }
+
+        bench.follow(picture(1).with(task("t1")));
+
+        assertThat(bench.await("t1", Phase.REJECTED).error()).contains("disk full");
+    }
+
+    @Test
+    void aPullThatDoesNotGetThroughEndsTheTaskAfterSomeTries() {
+        for (int i = 0; i < 3; i++) {
+            bench.engine.failNext(Verb.PULL, new RuntimeFailure(Kind.BROKEN, "dial tcp: connection refused"));
+        }
+
+        bench.follow(picture(1).with(task("t1").image("app:2")));
+
+        assertThat(bench.await("t1", Phase.REJECTED).error())
+                .contains("cannot pull image app:2: dial tcp: connection refused");
+    }
+
+    @Test
+    void aStartThatFailsIsNotTriedTwice() {
+        bench.engine.failNext(Verb.START, new RuntimeFailure(Kind.BROKEN, "port is already allocated"));
+
+        bench.follow(picture(1).with(task("t1")));
+
+        assertThat(bench.await("t1", Phase.FAILED).error())
+                .contains("starting container failed: port is already allocated");
+        assertThat(bench.engine.starts("t1")).isZero();
+    }
+
+    @Test
+    void aBindSourceThatIsNotThereFailsTheTaskAtItsStart() {
+        bench.missingPaths.add(Path.of("/data/absent"));
+
+        bench.follow(picture(1)
+                .with(task("t1").mount(new MountSpec.Bind("/data/absent", "/data", false, Optional.empty(), false))));
+
+        assertThat(bench.await("t1", Phase.FAILED).error())
+                .contains("invalid bind mount source, source path not found: /data/absent");
+    }
+
+    @Test
+    void aRelativeTargetRejectsTheTask() {
+        bench.follow(picture(1).with(task("t1").mount(new MountSpec.Tmpfs("data", false, 0, Optional.empty()))));
+
+        assertThat(bench.await("t1", Phase.REJECTED).error())
+                .contains("invalid mount target, must be an absolute path: data");
+    }
+
+    @Test
+    void aTaskWaitsForTheNetworkThatItIsOn() {
+        bench.follow(picture(1).with(task("t1").on("front", "10.0.1.5")));
+        bench.awaitMessage("t1", "waiting for network front");
+
+        bench.follow(picture(2).network("front", "10.0.1.0/24").with(task("t1").on("front", "10.0.1.5")));
+
+        bench.await("t1", Phase.RUNNING);
+    }
+
+    @Test
+    void portsOfTheNodeAreTold() {
+        var port =
+                new PortSpec(80, Optional.of(8080), PortSpec.Protocol.TCP, PortSpec.PublishMode.HOST, Optional.empty());
+
+        bench.follow(picture(1).with(task("t1").port(port)));
+
+        assertThat(bench.await("t1", Phase.RUNNING).hostPorts())
+                .containsExactly(new Status.HostPort(80, 8080, PortSpec.Protocol.TCP));
+    }
+
+    @Test
+    void aContainerThatSomebodyRemovedFailsItsTask() {
+        bench.follow(picture(1).with(task("t1")));
+        bench.await("t1", Phase.RUNNING);
+
+        bench.engine.vanish("t1");
+
+        assertThat(bench.await("t1", Phase.FAILED).error())
+                .contains("task: its container was removed outside of stackctl");
+        assertThat(bench.engine.of("t1")).isEmpty();
+    }
+
+    @Test
+    void templatesAreFilledInWithWhatIsKnownOfTheTaskAndItsNode() {
+        var naming = new Naming(
+                Optional.of("{{.Node.Hostname}}-{{.Task.Slot}}"),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+        var command = Command.OF_IMAGE;
+        var environment = new Command(
+                command.entrypoint(),
+                command.arguments(),
+                List.of("NAME={{join \"/\" .Service.Name .Task.ID}}", "PLAIN"),
+                command.workingDirectory(),
+                command.user(),
+                command.groups(),
+                false,
+                false,
+                Optional.empty());
+
+        bench.follow(picture(1)
+                .with(task("t1")
+                        .naming(naming)
+                        .command(environment)
+                        .mount(new MountSpec.Volume(
+                                Optional.of("data-{{.Task.Slot}}"),
+                                "/data",
+                                false,
+                                false,
+                                Optional.empty(),
+                                Immutable.emptyMap(),
+                                Optional.empty()))));
+
+        bench.await("t1", Phase.RUNNING);
+        var order = bench.engine.orderOf("t1");
+        assertThat(order.hostname()).contains("fake-1");
+        assertThat(order.environment()).containsExactly("NAME=web/t1", "PLAIN");
+        assertThat(((MountSpec.Volume) order.mounts().getFirst()).name()).contains("data-1");
+    }
+
+    @Test
+    void aTemplateThatAsksForSomethingUnknownRejectsTheTask() {
+        var naming = new Naming(
+                Optional.of("{{.Node.Colour}}"), Optional.empty(), List.of(), List.of(), List.of(), List.of());
+
+        bench.follow(picture(1).with(task("t1").naming(naming)));
+
+        assertThat(bench.await("t1", Phase.REJECTED).error().orElseThrow())
+                .startsWith("cannot expand template {{.Node.Colour}}");
+    }
+}

@@ -1,0 +1,221 @@
+package io.stackctl.node.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grpc.ManagedChannel;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.node.agent.ProcessCluster;
+import io.stackctl.node.control.session.AssignedLogins;
+import io.stackctl.node.docker.RegistryImage;
+import io.stackctl.node.docker.RegistryLogin;
+import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.spec.Restart;
+import io.stackctl.spec.StackSpec;
+import io.stackctl.view.Pictures;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.proto.ControlGrpc;
+import io.stackctl.wire.proto.DeployReply;
+import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.ResolveImageMessage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows registry credentials from a client through the cluster state to a node's engine. */
+class RegistryCredentialDeliveryTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final String REGISTRY = "private.example:5000";
+    private static final String APP = REGISTRY + "/app:1";
+    private static final String APP_2 = REGISTRY + "/app:2";
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private final RegistryLogin login = login("name:" + UUID.randomUUID());
+    /** The credentials used for the latest digest lookup of each image. */
+    private final ConcurrentMap<String, Optional<RegistryLogin>> asked = new ConcurrentHashMap<>();
+
+    private ProcessCluster cluster;
+    private ManagedChannel channel;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new ProcessCluster(folder, this::digest);
+        channel = cluster.channel();
+        cluster.engine().offerImage(APP, login);
+        cluster.engine().offerImage(APP_2, login);
+    }
+
+    @AfterEach
+    void stop() {
+        channel.shutdownNow();
+        cluster.close();
+    }
+
+    private Optional<RegistryImage> digest(String image, Optional<RegistryLogin> with) throws RuntimeFailure {
+        asked.put(image, with);
+        if (!with.equals(Optional.of(login))) {
+            throw new RuntimeFailure(RuntimeFailure.Kind.LOGIN, "no basic auth credentials");
+        }
+        return Optional.empty();
+    }
+
+    private static RegistryLogin login(String text) {
+        return new RegistryLogin(Base64.getUrlEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @Test
+    void aPrivateImageRunsWithTheLoginThatCameWithItsDeploy() throws Exception {
+        var reply = deploy(APP, Optional.of(login));
+        running(APP);
+
+        assertThat(reply.getWarningsList()).isEmpty();
+        assertThat(asked).containsEntry(APP, Optional.of(login));
+        // A running agent rewrites its files.
+        cluster.stopAgent();
+        assertThat(filesWith(login.encoded())).isEmpty();
+        assertThat(cluster.state().toString()).doesNotContain(login.encoded());
+    }
+
+    private List<Path> filesWith(String text) throws IOException {
+        var found = new ArrayList<Path>();
+        try (var files = Files.walk(folder)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    found.add(file);
+                }
+            }
+        }
+        return found;
+    }
+
+    @Test
+    void onlyNodesWithATaskOfTheServiceGetItsLogin() {
+        deploy(APP, Optional.of(login));
+        var task = running(APP);
+        var pictures = Pictures.of(cluster.state());
+        assertThat(AssignedLogins.of(
+                        cluster.state(), pictures.picture(task.node().orElseThrow())))
+                .containsOnlyKeys(task.key().service());
+        assertThat(AssignedLogins.of(cluster.state(), pictures.picture(new NodeId("another"))))
+                .isEmpty();
+    }
+
+    @Test
+    void aDeployWithoutALoginGoesOnWithTheOneThatIsKept() {
+        deploy(APP, Optional.of(login));
+        running(APP);
+
+        var reply = deploy(APP_2, Optional.empty());
+        running(APP_2);
+
+        assertThat(reply.getWarningsList()).isEmpty();
+        assertThat(asked).containsEntry(APP_2, Optional.of(login));
+    }
+
+    @Test
+    void anotherLoginAloneRestartsNothing() {
+        deploy(APP, Optional.of(login));
+        var task = running(APP);
+        var kept = cluster.state().logins().values().toList();
+
+        var reply = deploy(APP, Optional.of(login("another")));
+
+        assertThat(reply.getChanged()).isFalse();
+        assertThat(reply.getStackRevision()).isEqualTo(1);
+        assertThat(cluster.state().logins().values().toList()).isNotEqualTo(kept);
+        assertThat(running(APP)).isEqualTo(task);
+    }
+
+    @Test
+    void whoSentNoLoginIsToldToAndItCuresTheServiceWithoutAnotherChange() {
+        var remedy =
+                "if the image is private, run docker login " + REGISTRY + ", then deploy with --with-registry-auth";
+
+        var reply = deploy(APP, Optional.empty());
+
+        assertThat(reply.getWarningsList()).singleElement().asString().contains(APP, remedy);
+        var failed = Await.value(
+                "a task that failed",
+                LIMIT,
+                () -> tasks().filter(task -> task.status().phase() == Phase.REJECTED)
+                        .findFirst());
+        assertThat(failed.status().error())
+                .contains("cannot pull image " + APP + ": no basic auth credentials; " + remedy);
+
+        assertThat(deploy(APP, Optional.of(login)).getChanged()).isFalse();
+        running(APP);
+    }
+
+    @Test
+    void whatIsNoLoginIsRefused() {
+        var request = request(APP)
+                .addRegistryAuth(Pairs.message(REGISTRY, "user:password\r\nX-Other: 1"))
+                .build();
+        assertThatThrownBy(() ->
+                        ControlGrpc.newBlockingStub((io.grpc.Channel) channel).deploy(request))
+                .hasMessageContaining("INVALID_ARGUMENT")
+                .hasMessageNotContaining("password\r\n");
+    }
+
+    private Task running(String image) {
+        return Await.value(
+                "a task that runs " + image,
+                LIMIT,
+                () -> tasks().filter(task -> task.status().phase() == Phase.RUNNING
+                                && image(task).equals(image))
+                        .findFirst());
+    }
+
+    private java.util.stream.Stream<Task> tasks() {
+        return cluster.state().tasks().values();
+    }
+
+    private String image(Task task) {
+        ClusterState state = cluster.state();
+        return state.specs()
+                .get(task.spec())
+                .map(spec -> spec.container().image())
+                .orElse("");
+    }
+
+    private DeployReply deploy(String image, Optional<RegistryLogin> with) {
+        var request = request(image);
+        with.ifPresent(known -> request.addRegistryAuth(Pairs.message(REGISTRY, known.encoded())));
+        return ControlGrpc.newBlockingStub((io.grpc.Channel) channel).deploy(request.build());
+    }
+
+    private static DeployRequest.Builder request(String image) {
+        var service = SpecBuilder.service("demo_web")
+                .image(image)
+                .replicas(1)
+                .restart(new Restart(Restart.Condition.ANY, Duration.ZERO, 0, Duration.ZERO))
+                .build();
+        var none = List.<String>of();
+        var spec = new StackSpec("demo", List.of(service), List.of(), List.of(), List.of(), none, none, none);
+        return DeployRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setStack(SpecCodec.toMessage(spec))
+                .setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_ALWAYS);
+    }
+}

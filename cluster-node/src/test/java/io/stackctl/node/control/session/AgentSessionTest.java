@@ -1,0 +1,172 @@
+package io.stackctl.node.control.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.node.control.ControlPlaneFixture;
+import io.stackctl.node.control.rpc.Outbox;
+import io.stackctl.node.limits.Limits;
+import io.stackctl.spec.ConfigSpec;
+import io.stackctl.spec.FileReference;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.StackSpec;
+import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.proto.ContentPiece;
+import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.ManagerMessage;
+import io.stackctl.wire.proto.NamedContentMessage;
+import io.stackctl.wire.proto.ResolveImageMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks what a manager sends to a node. */
+final class AgentSessionTest {
+    private ControlPlaneFixture world;
+
+    @BeforeEach
+    void start() throws Exception {
+        world = new ControlPlaneFixture();
+    }
+
+    @AfterEach
+    void stop() {
+        world.close();
+    }
+
+    /** A stream whose receiver accepts only a fixed number of messages, like a host that lost power. */
+    private static final class Peer extends ServerCallStreamObserver<ManagerMessage> {
+        private final List<ManagerMessage> taken = new CopyOnWriteArrayList<>();
+        private final int most;
+
+        Peer(int most) {
+            this.most = most;
+        }
+
+        @Override
+        public void onNext(ManagerMessage message) {
+            taken.add(message);
+        }
+
+        @Override
+        public boolean isReady() {
+            return taken.size() < most;
+        }
+
+        @Override
+        public void onError(Throwable cause) {}
+
+        @Override
+        public void onCompleted() {}
+
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        public void setOnCancelHandler(Runnable handler) {}
+
+        @Override
+        public void setCompression(String compression) {}
+
+        @Override
+        public void setOnReadyHandler(Runnable handler) {}
+
+        @Override
+        public void disableAutoInboundFlowControl() {}
+
+        @Override
+        public void request(int count) {}
+
+        @Override
+        public void setMessageCompression(boolean enable) {}
+    }
+
+    @Test
+    void aNodeThatDiesWhileSomethingLargeIsOnItsWayIsLostAsSoonAsAnyOther() throws Exception {
+        // The send timeout would also end the session, but later.
+        assertThat(ControlPlaneFixture.LIMIT).isLessThan(Limits.SEND_WAIT);
+        var session = world.session(new Outbox<>(new Peer(2)), true);
+        var thread = Thread.ofVirtual().start(session::run);
+        assertThat(thread.join(ControlPlaneFixture.LIMIT)).isTrue();
+    }
+
+    @Test
+    void aLargeConfigComesInPiecesBehindTheAssignments() {
+        var content = content();
+        deploy(content);
+        var pieces = pieces(true, content.size());
+
+        assertThat(pieces)
+                .allSatisfy(
+                        piece -> assertThat(piece.getContent().size()).isLessThanOrEqualTo(ContentChunks.PIECE_BYTES));
+        assertThat(ByteString.copyFrom(
+                        pieces.stream().map(ContentPiece::getContent).toList()))
+                .isEqualTo(content);
+    }
+
+    @Test
+    void anAgentOfAnOlderVersionGetsItWithTheAssignments() {
+        var content = content();
+        deploy(content);
+        assertThat(pieces(false, content.size())).isEmpty();
+    }
+
+    /** Runs a session until the given number of content bytes has arrived. */
+    private List<ContentPiece> pieces(boolean taken, int bytes) {
+        var peer = new Peer(Integer.MAX_VALUE);
+        var session = world.session(new Outbox<>(peer), taken);
+        var thread = Thread.ofVirtual().start(session::run);
+        Await.until("the config", ControlPlaneFixture.LIMIT, () -> {
+            session.heard();
+            return peer.taken.stream().mapToInt(AgentSessionTest::contentBytes).sum() == bytes;
+        });
+        session.end();
+        thread.interrupt();
+        return peer.taken.stream()
+                .filter(ManagerMessage::hasPiece)
+                .map(ManagerMessage::getPiece)
+                .toList();
+    }
+
+    private static int contentBytes(ManagerMessage message) {
+        return message.getPiece().getContent().size()
+                + message.getAssignments().getContentsList().stream()
+                        .mapToInt(content -> content.getContent().size())
+                        .sum();
+    }
+
+    private static ByteString content() {
+        var bytes = new byte[3 * ContentChunks.PIECE_BYTES + 17];
+        new Random(1).nextBytes(bytes);
+        return ByteString.copyFrom(bytes);
+    }
+
+    private void deploy(ByteString content) {
+        var reference = new FileReference("large", Optional.empty(), "/large", "0", "0", 0444);
+        var web = SpecBuilder.service("demo_web").replicas(1).config(reference).build();
+        var config = new ConfigSpec("large", Immutable.emptyMap(), Optional.empty(), Optional.empty());
+        var none = List.<String>of();
+        var stack = new StackSpec("demo", List.of(web), List.of(), List.of(), List.of(config), none, none, none);
+        var _ = world.control()
+                .deploy(DeployRequest.newBuilder()
+                        .setRequestId("deploy")
+                        .setStack(SpecCodec.toMessage(stack))
+                        .addConfigContents(NamedContentMessage.newBuilder()
+                                .setName("large")
+                                .setContent(content))
+                        .setResolveImage(ResolveImageMessage.RESOLVE_IMAGE_NEVER)
+                        .build());
+        world.until(
+                "a task",
+                state -> state.tasks().values().anyMatch(task -> task.node().isPresent()));
+    }
+}

@@ -1,0 +1,114 @@
+package io.stackctl.node.dataplane;
+
+import static io.stackctl.fixtures.AssignmentBuilder.task;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.NodeId;
+import io.stackctl.fixtures.AssignmentBuilder;
+import io.stackctl.fixtures.FreePorts;
+import io.stackctl.fixtures.NodeStateBuilder;
+import io.stackctl.node.dataplane.dns.DnsServer;
+import io.stackctl.node.dataplane.dns.DnsSettings;
+import io.stackctl.node.dataplane.ingress.IngressProxy;
+import io.stackctl.node.dataplane.ingress.IngressSettings;
+import io.stackctl.node.dataplane.ingress.PublishedPort;
+import io.stackctl.node.dataplane.rules.Firewall;
+import io.stackctl.node.dataplane.tunnel.Tunnels;
+import io.stackctl.node.io.EventLoops;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Until containers on different nodes can reach each other, a node routes only to its own tasks. */
+final class NodeNetworkTest {
+    private static final AssignmentBuilder HERE = task("here").on("shop", "10.1.0.2");
+    private static final AssignmentBuilder ELSEWHERE = task("elsewhere").on("shop", "10.1.0.3");
+    private static final AssignmentBuilder OTHER_SERVICE =
+            task("db").ofService("db").on("shop", "10.1.0.4");
+
+    private final EventLoops loops = EventLoops.start(1);
+    private final IngressProxy ports = new IngressProxy(loops, IngressSettings.standard());
+    private final NodeNetwork network = new NodeNetwork(
+            new Tunnels(new NodeId("n1"), ""),
+            Firewall.none(),
+            new ClientPathFile(Path.of("not-asked")),
+            new DnsServer(loops, DnsSettings.standard(Path.of("/etc/resolv.conf"))),
+            ports,
+            _ -> Optional.empty(),
+            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory()));
+
+    @AfterEach
+    void close() {
+        network.close();
+        loops.close();
+    }
+
+    private static NodeStateBuilder picture() {
+        return NodeStateBuilder.picture(new NodeId("node-1"), 1);
+    }
+
+    private List<Integer> served() {
+        return ports.listening().stream().map(PublishedPort::port).toList();
+    }
+
+    @Test
+    void aNodeWhoseFirewallGuardsNothingTakesNoPartInNetworksOverNodes() {
+        assertThat(network.dataPath()).isEmpty();
+    }
+
+    @Test
+    void aPortIsServedByTheNodesWhoseTasksServeIt() throws IOException {
+        int own = FreePorts.next();
+        network.follow(picture()
+                .with(HERE)
+                .serving(own, HERE, ELSEWHERE)
+                .serving(FreePorts.next(), OTHER_SERVICE)
+                .build());
+        assertThat(served()).containsExactly(own);
+
+        // A rolling update removes the local task, so clients must now try the other node.
+        network.follow(picture().with(HERE).serving(own, ELSEWHERE).build());
+        assertThat(served()).isEmpty();
+    }
+
+    @Test
+    void aPortThatNobodyServesIsHeldWhereTasksOfTheServiceAre() throws IOException {
+        int port = FreePorts.next();
+        network.follow(picture().with(HERE).publishing(HERE, port).build());
+        assertThat(served()).containsExactly(port);
+
+        network.follow(picture().publishing(HERE, port).build());
+        assertThat(served()).isEmpty();
+    }
+
+    @Test
+    void aPortThatLeadsToOtherNodesTooGoesToTheTaskHereAlone() {
+        var own = LocalPortFilter.of(
+                picture().with(HERE).serving(80, HERE, ELSEWHERE).build());
+        assertThat(own.frontends())
+                .singleElement()
+                .satisfies(frontend -> assertThat(frontend.backends())
+                        .extracting(backend -> backend.task().task().value())
+                        .containsExactly("here"));
+    }
+
+    @Test
+    void aNameLeadsToTheTasksHereAndOneWithoutAnyStaysANameOfOurs() {
+        assertThat(addresses(picture().with(HERE).named("shop", "web", HERE, ELSEWHERE)))
+                .containsExactly(InetAddress.ofLiteral("10.1.0.2"));
+        assertThat(addresses(picture().with(HERE).named("shop", "web", ELSEWHERE)))
+                .isEmpty();
+    }
+
+    private static List<InetAddress> addresses(NodeStateBuilder picture) {
+        var built = picture.build();
+        return new NodeDnsDirectory(built, NodeClients.NONE.next(built))
+                .addresses("shop", "web", Optional.empty(), Optional.empty())
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,229 @@
+package io.stackctl.node.dataplane;
+
+import static io.stackctl.fixtures.AssignmentBuilder.task;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.NodeId;
+import io.stackctl.fixtures.NodeStateBuilder;
+import io.stackctl.node.dataplane.ingress.PublishedPort;
+import io.stackctl.node.dataplane.rules.Forwarding;
+import io.stackctl.node.dataplane.rules.PortRules;
+import io.stackctl.node.dataplane.rules.Target;
+import io.stackctl.node.docker.GatewayRank;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.PortSpec;
+import io.stackctl.view.Frontend;
+import io.stackctl.view.NodePicture;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ServedPortsTest {
+    private static NodeStateBuilder picture() {
+        return NodeStateBuilder.picture(new NodeId("node-1"), 1);
+    }
+
+    private static PortRules rules(NodePicture picture, boolean held, boolean direct) {
+        return rules(picture, held, direct, Forwarding.ALL);
+    }
+
+    private static PortRules rules(NodePicture picture, boolean held, boolean direct, Forwarding forwarding) {
+        var ports = new ServedPorts(picture);
+        var all = Set.<PublishedPort>copyOf(
+                ports.frontends().stream().map(frontend -> frontend.port()).toList());
+        return ports.rules(held ? all : Set.of(), direct, forwarding).getFirst();
+    }
+
+    /** The engine sets a container's default route through its first non-internal network, in name order. */
+    @Test
+    void clientsAreLedToTheAddressByWhichTheTaskAnswersThem() {
+        var web =
+                task("web").on("a-inside", "10.3.0.2").on("c-front", "10.1.0.2").on("b-back", "10.2.0.2");
+        var picture = picture()
+                .network("a-inside", "10.3.0.0/24", true)
+                .network("b-back", "10.2.0.0/24")
+                .network("c-front", "10.1.0.0/24")
+                .with(web)
+                .serving(80, web)
+                .build();
+        assertThat(rules(picture, true, true).asked())
+                .extracting(Target::address)
+                .hasToString("[10.2.0.2]");
+    }
+
+    @Test
+    void aPortThatSomebodyElseHasIsLeftToThem() {
+        var web = task("web").on("front", "10.1.0.2");
+        var picture = picture().with(web).serving(80, web).build();
+        assertThat(rules(picture, false, true).asked()).isEmpty();
+        // Traffic that other nodes forward arrives at a different address, so it does not conflict with the local
+        // program.
+        assertThat(rules(picture, false, true).passed()).hasSize(1);
+    }
+
+    /** The forwarding node may learn much later that the last local task is gone. */
+    @Test
+    void whatOthersPassOnGoesToAnotherNodeOnceNoTaskIsLeftHere() {
+        var web = task("web").on("front", "10.1.0.2");
+        var node = Ipv4Address.parse("198.19.0.2").orElseThrow();
+        var without = picture().publishing(web, 80).build();
+        var elsewhere = new Frontend.Backend(
+                web.build().key(), web.build().addresses().getFirst().address(), 80, Optional.of(node));
+        var frontends = List.of(without.frontends().getFirst().with(List.of(elsewhere)));
+        assertThat(rules(without.with(without.zones(), frontends), true, true).passed())
+                .containsExactly(new Target(node, 80));
+        assertThat(rules(without, true, true).passed()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatFiltersLeavesClientsToTheProxy() {
+        var web = task("web").on("front", "10.1.0.2");
+        var picture = picture().with(web).serving(80, web).build();
+        assertThat(rules(picture, true, false).asked()).isEmpty();
+        assertThat(rules(picture, true, true).asked()).hasSize(1);
+    }
+
+    /** All clients connect to the daemon's socket. Other nodes use this node's transit address. */
+    @Test
+    void anEngineThatLetsNothingPassLeavesEverythingToTheProxy() {
+        var web = task("web").on("front", "10.1.0.2");
+        var picture = picture().with(web).serving(80, web).joined("198.19.0.1").build();
+        var rules = rules(picture, true, true, Forwarding.NONE);
+        assertThat(rules.asked()).isEmpty();
+        assertThat(rules.passed()).hasToString("[198.19.0.1 . 80]");
+        // Another program owns the port, so cluster traffic must not be sent to it.
+        assertThat(rules(picture, false, true, Forwarding.NONE).passed()).isEmpty();
+    }
+
+    @Test
+    void anEngineThatLetsMarkedPacketsPassStillClosesInternalNetworks() {
+        var web = task("web").on("front", "10.1.0.2");
+        var db = task("db").on("inside", "10.3.0.2");
+        var networks = picture()
+                .network("front", "10.1.0.0/24")
+                .network("inside", "10.3.0.0/24", true)
+                .joined("198.19.0.1")
+                .with(web)
+                .with(db);
+        assertThat(rules(networks.serving(80, web).build(), true, true, Forwarding.MARKED)
+                        .asked())
+                .hasToString("[10.1.0.2 . 80]");
+        var inside = picture()
+                .network("inside", "10.3.0.0/24", true)
+                .joined("198.19.0.1")
+                .with(db)
+                .serving(80, db)
+                .build();
+        assertThat(rules(inside, true, true, Forwarding.MARKED).asked()).isEmpty();
+        assertThat(rules(inside, true, true, Forwarding.MARKED).passed()).hasToString("[198.19.0.1 . 80]");
+    }
+
+    /** A forwarding node has already sent the client's address, so its connection can go to the task unchanged. */
+    @Test
+    void aPortWhoseTasksAreToldTheClientsAddressIsServedByTheProxy() {
+        var web = task("web").on("front", "10.1.0.2");
+        var picture = picture().with(web).serving(80, web).build();
+        var port = picture.frontends().getFirst();
+        var telling = new Frontend(
+                port.port(),
+                port.protocol(),
+                port.hostAddress(),
+                port.service(),
+                port.serviceName(),
+                port.backends(),
+                port.leaving(),
+                port.transit(),
+                port.park(),
+                true,
+                port.alsoHeld());
+        var told = picture.with(picture.zones(), List.of(telling));
+        assertThat(rules(told, true, true).asked()).isEmpty();
+        assertThat(rules(told, true, true).passed())
+                .isEqualTo(rules(picture, true, true).passed())
+                .isNotEmpty();
+        assertThat(new ServedPorts(told).frontends().getFirst().proxyProtocol()).isTrue();
+    }
+
+    @Test
+    void connectionsAreHeldAsLongAsThePortSaysButNotForever() {
+        var web = task("web").on("front", "10.1.0.2");
+        var silent = picture().with(web).publishing(web, 80).build();
+        assertThat(held(silent, Optional.empty())).isEmpty();
+        assertThat(held(silent, Optional.of(Duration.ofSeconds(30)))).contains(Duration.ofSeconds(30));
+        assertThat(held(silent, Optional.of(Duration.ofDays(1)))).contains(PortSpec.LONGEST_PARK);
+    }
+
+    private static Optional<Duration> held(NodePicture picture, Optional<Duration> park) {
+        var port = picture.frontends().getFirst();
+        var told = new Frontend(
+                port.port(),
+                port.protocol(),
+                port.hostAddress(),
+                port.service(),
+                port.serviceName(),
+                port.backends(),
+                port.leaving(),
+                port.transit(),
+                park,
+                false,
+                port.alsoHeld());
+        return new ServedPorts(picture.with(picture.zones(), List.of(told)))
+                .frontends()
+                .getFirst()
+                .hold();
+    }
+
+    @Test
+    void whatContainersSayToTheServiceItselfIsHeldByTheSocketOfItsPort() {
+        var web = task("web").on("front", "10.1.0.2");
+        var picture = picture().with(web).publishing(web, 8000).build();
+        var port = picture.frontends().getFirst();
+        var service = Ipv4Address.parse("10.1.0.100").orElseThrow();
+        var told = new Frontend(
+                port.port(),
+                port.protocol(),
+                port.hostAddress(),
+                port.service(),
+                port.serviceName(),
+                port.backends(),
+                port.leaving(),
+                port.transit(),
+                Optional.of(Duration.ofSeconds(30)),
+                false,
+                Optional.of(new Frontend.ServicePort(List.of(service), 80)));
+        var holding = picture.with(picture.zones(), List.of(told));
+        assertThat(rules(holding, true, true).waiting()).containsExactly(new Target(service, 80));
+        assertThat(rules(holding, false, true).waiting())
+                .as("another program owns the socket")
+                .isEmpty();
+    }
+
+    @Test
+    void aPortWithoutAServingTaskIsLeftToTheSocketWhichHoldsConnectionsForAWhile() {
+        var web = task("web").on("front", "10.1.0.2");
+        var picture = picture().with(web).publishing(web, 80).build();
+        assertThat(rules(picture, true, true).asked()).isEmpty();
+    }
+
+    @Test
+    void theEnginesNameOfANetworkCountsAndIpv6BeforeThat() {
+        assertThat(ledTo(new GatewayRank(false, false, "a1"))).isEqualTo("[10.1.0.2 . 80]");
+        assertThat(ledTo(new GatewayRank(false, false, "traefik-public"))).isEqualTo("[10.2.0.2 . 80]");
+        assertThat(ledTo(new GatewayRank(false, true, "traefik-public"))).isEqualTo("[10.1.0.2 . 80]");
+    }
+
+    private static String ledTo(GatewayRank ofFirst) {
+        var web = task("web").on("a1", "10.1.0.2").on("b2", "10.2.0.2");
+        var picture = picture()
+                .network("a1", "10.1.0.0/24")
+                .network("b2", "10.2.0.0/24")
+                .with(web)
+                .serving(80, web)
+                .build();
+        var ports = new ServedPorts(
+                picture, id -> Optional.of(ofFirst).filter(_ -> id.value().equals("a1")));
+        return ports.rules(Set.of(), true, Forwarding.ALL).getFirst().passed().toString();
+    }
+}

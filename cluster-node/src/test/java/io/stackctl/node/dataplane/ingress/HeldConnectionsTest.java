@@ -1,0 +1,179 @@
+package io.stackctl.node.dataplane.ingress;
+
+import static io.stackctl.node.dataplane.ingress.TcpIngressTest.SETTINGS;
+import static io.stackctl.node.dataplane.ingress.TcpIngressTest.frontend;
+import static io.stackctl.node.dataplane.ingress.TcpIngressTest.settings;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.stackctl.node.Await;
+import io.stackctl.node.FreePorts;
+import io.stackctl.node.io.EventLoops;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Connections to a port that has no backend yet. */
+@Timeout(60)
+final class HeldConnectionsTest {
+    private static final EventLoops LOOPS = EventLoops.start(2);
+
+    private final int port = FreePorts.next();
+    private IngressProxy proxy = new IngressProxy(LOOPS, SETTINGS);
+
+    @AfterAll
+    static void stopLoops() {
+        LOOPS.close();
+    }
+
+    @AfterEach
+    void closeProxy() {
+        proxy.close();
+    }
+
+    private void serve(Backend... backends) {
+        assertThat(proxy.use(List.of(frontend(Optional.empty(), port, backends))))
+                .isEmpty();
+    }
+
+    @Test
+    void aHeldConnectionThatEndedItsInputEarlyLosesNothing() throws IOException {
+        serve();
+        try (var a = TestService.echo("a");
+                var client = new TestClient(port)) {
+            client.say("all that I have to say");
+            client.socket().shutdownOutput();
+            serve(a.backend());
+            assertThat(client.hear()).isEqualTo("a all that I have to say");
+            assertThat(client.socket().getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void aConnectionIsHeldNoLongerThanTheLimit() {
+        proxy = new IngressProxy(LOOPS, settings(Duration.ofMillis(300), 10, 50));
+        serve();
+        assertThatThrownBy(() -> TestClient.askOnce(port, "nobody comes")).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void noMoreConnectionsAreHeldThanTheLimit() throws Exception {
+        proxy = new IngressProxy(LOOPS, settings(Duration.ofSeconds(30), 1, 50));
+        serve();
+        try (var a = TestService.echo("a");
+                var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            var clients = new ExecutorCompletionService<String>(executor);
+            clients.submit(() -> TestClient.askOnce(port, "x"));
+            clients.submit(() -> TestClient.askOnce(port, "x"));
+            Future<String> tooMany = clients.take();
+            assertThatThrownBy(tooMany::get).hasCauseInstanceOf(IOException.class);
+            serve(a.backend());
+            assertThat(clients.take().get()).isEqualTo("a");
+        }
+    }
+
+    @Test
+    void aPortSaysItselfHowLongItsConnectionsWait() throws IOException {
+        proxy = new IngressProxy(LOOPS, settings(Duration.ZERO, 10, 50));
+        assertThat(proxy.use(List.of(holding(Duration.ofSeconds(30))))).isEmpty();
+        try (var a = TestService.echo("a");
+                var client = new TestClient(port)) {
+            client.say("early");
+            // This rejection shows that enough time has passed for a connection that is not held to be refused.
+            int impatient = FreePorts.next();
+            assertThat(proxy.use(List.of(holding(Duration.ofSeconds(30)), frontend(Optional.empty(), impatient))))
+                    .isEmpty();
+            assertThatThrownBy(() -> TestClient.askOnce(impatient, "nobody comes"))
+                    .isInstanceOf(IOException.class);
+            serve(a.backend());
+            assertThat(client.hear()).isEqualTo("a early");
+        }
+    }
+
+    @Test
+    void aPortThatIsServedLearnsHowLongItsConnectionsWait() {
+        serve();
+        assertThat(proxy.use(List.of(holding(Duration.ZERO)))).isEmpty();
+        assertThatThrownBy(() -> TestClient.askOnce(port, "nobody comes")).isInstanceOf(IOException.class);
+    }
+
+    private Frontend holding(Duration time) {
+        return new Frontend(
+                frontend(Optional.empty(), port).port(), "shop_web", List.of(), List.of(), Optional.of(time), false);
+    }
+
+    @Test
+    void connectionsThatWaitAtManyPortsLeaveRoomForTheOthers() throws Exception {
+        var ports = List.of(port, FreePorts.next());
+        assertThat(proxy.use(ports.stream()
+                        .map(each -> frontend(Optional.empty(), each))
+                        .toList()))
+                .isEmpty();
+        var clients = new ArrayList<TestClient>();
+        for (int i = 0; i < SETTINGS.held(); i++) {
+            clients.add(new TestClient(ports.get(i % 2)));
+        }
+        Await.until("all connections are held", () -> proxy.heldConnections() == SETTINGS.held());
+        assertThatThrownBy(() -> TestClient.askOnce(port, "one too many")).isInstanceOf(IOException.class);
+        assertThat(proxy.use(List.of())).isEmpty();
+        for (var client : clients) {
+            assertThatThrownBy(client::hear).isInstanceOf(IOException.class);
+            client.close();
+        }
+        Await.until("no connection is held", () -> proxy.heldConnections() == 0);
+    }
+
+    @Test
+    void whoHasHungUpMakesRoomForWhoStillWaits() throws Exception {
+        proxy = new IngressProxy(LOOPS, settings(Duration.ofSeconds(30), 1, 10));
+        serve();
+        try (var a = TestService.echo("a");
+                var gone = new TestClient(port)) {
+            Await.until("the connection is held", () -> proxy.heldConnections() == 1);
+            gone.socket().close();
+            var waiting = new ArrayList<TestClient>();
+            Await.until("another connection is held", () -> waiting.addAll(waitingClient()));
+            serve(a.backend());
+            assertThat(waiting.getFirst().hear()).isEqualTo("a hello");
+            waiting.getFirst().close();
+        }
+    }
+
+    /** Returns a held client that has sent hello, or an empty list if the connection was refused. */
+    private List<TestClient> waitingClient() {
+        try {
+            var client = new TestClient(port);
+            client.say("hello");
+            client.socket().setSoTimeout(200);
+            try {
+                client.hear();
+            } catch (SocketTimeoutException silence) {
+                client.socket().setSoTimeout(0);
+                return List.of(client);
+            }
+        } catch (IOException refused) {
+            // No room yet.
+        }
+        return List.of();
+    }
+
+    @Test
+    void aHeldConnectionEndsWhenItsPortIsNoLongerPublished() throws IOException {
+        serve();
+        try (var client = new TestClient(port)) {
+            client.say("hello");
+            proxy.use(List.of());
+            assertThatThrownBy(client::hear).isInstanceOf(IOException.class);
+        }
+    }
+}

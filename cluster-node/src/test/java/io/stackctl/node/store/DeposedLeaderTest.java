@@ -1,0 +1,51 @@
+package io.stackctl.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.node.control.leader.LeaderLimits;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A leader and a worker are partitioned together. They still trust each other, while the rest of the cluster continues
+ * without them.
+ */
+@Tag("store")
+class DeposedLeaderTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aLeaderThatDoesNotKnowThatItWasDeposedRenewsNoLeases() throws Exception {
+        try (var group = new RaftGroup(folder, 3, SnapshotRule.NORMAL)) {
+            var leader = group.awaitLeader();
+            try (var worker = new StaleLeaderSession(leader)) {
+                worker.beat(1);
+                Await.until(
+                        "an acknowledged heartbeat",
+                        RaftGroup.PATIENCE,
+                        () -> worker.acknowledged().contains(1L));
+
+                group.isolate(leader);
+                Await.until(
+                        "another manager is the leader",
+                        RaftGroup.PATIENCE,
+                        () -> group.members().stream()
+                                .anyMatch(other ->
+                                        !other.equals(leader) && other.leads().isPresent()));
+                worker.beat(2);
+
+                assertThat(leader.quorum().confirmLead(LeaderLimits.FRESH_ANSWER))
+                        .isFalse();
+                // Once two more heartbeats arrive, any earlier message has arrived too.
+                int seen = worker.signsOfLife();
+                Await.until(
+                        "two heartbeats from the manager", RaftGroup.PATIENCE, () -> worker.signsOfLife() >= seen + 2);
+                assertThat(worker.acknowledged()).containsExactly(1L);
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.stackctl.node.store;
+
+import io.stackctl.fixtures.Commands;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+
+/** Mounts temporary file systems for a test. Requires root, and loop devices for images. */
+final class Mounts implements AutoCloseable {
+    private final Path folder;
+    private final Deque<Path> mounted = new ArrayDeque<>();
+
+    Mounts(Path folder) {
+        Assumptions.assumeTrue(
+                "root".equals(System.getProperty("user.name")) && Files.exists(Path.of("/dev/loop-control")),
+                "requires root and loop devices to create file systems");
+        this.folder = folder;
+    }
+
+    /** Mounts a tmpfs of the given size. */
+    Path memory(String name, int mebibytes) throws IOException {
+        return mount(name, "mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "stackctl-test");
+    }
+
+    /** Creates an image with an empty ext4 file system. */
+    Path image(String name, int mebibytes) throws IOException {
+        var image = folder.resolve(name);
+        run("truncate", "-s", mebibytes + "M", image.toString());
+        run(Commands.path("mkfs.ext4", "e2fsprogs"), "-q", "-F", image.toString());
+        return image;
+    }
+
+    /** Mounts an image so that data reaches it only on a sync, not on a timer. */
+    Path image(Path image, String name) throws IOException {
+        return mount(name, "mount", "-o", "loop,commit=600", image.toString());
+    }
+
+    /** Copies the image as it would be after a power failure at this moment. */
+    Path copyOf(Path image, String name) throws IOException {
+        var copy = folder.resolve(name);
+        run("cp", "--sparse=always", image.toString(), copy.toString());
+        return copy;
+    }
+
+    private Path mount(String name, String... command) throws IOException {
+        var point = Files.createDirectories(folder.resolve(name));
+        var whole = new ArrayList<>(List.of(command));
+        whole.add(point.toString());
+        run(whole.toArray(String[]::new));
+        mounted.push(point);
+        return point;
+    }
+
+    void unmount(Path point) throws IOException {
+        run("umount", point.toString());
+        mounted.remove(point);
+    }
+
+    private static void run(String... command) throws IOException {
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException(String.join(" ", command) + ": " + output);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        while (!mounted.isEmpty()) {
+            unmount(mounted.peek());
+        }
+    }
+}

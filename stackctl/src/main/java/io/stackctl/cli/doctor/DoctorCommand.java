@@ -1,0 +1,195 @@
+package io.stackctl.cli.doctor;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ClusterException;
+import io.stackctl.cli.client.DaemonHint;
+import io.stackctl.cli.client.HostAddress;
+import io.stackctl.cli.client.NetworkState;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.Responses.DaemonStatus;
+import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.command.ExitCode;
+import io.stackctl.cli.command.FormatOptions;
+import io.stackctl.cli.command.Limits;
+import io.stackctl.cli.listing.TaskRows;
+import io.stackctl.cli.output.Listing;
+import io.stackctl.wire.Build;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code stackctl doctor}. */
+@Command(
+        description = "Check the host, the daemon and the cluster, and suggest fixes",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  stackctl doctor",
+            "  stackctl doctor -o json",
+            "",
+            "Exits with code 1 if a check fails, and with code 0 if there are only warnings. It changes "
+                    + "nothing. Run it as root on each node."
+        })
+public final class DoctorCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private final FormatOptions format = new FormatOptions();
+
+    public DoctorCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        var listing = new Listing(FindingRows.LAYOUT, format.output(), false);
+        var found = new ArrayList<Finding>();
+        try (var client = context.connect()) {
+            found.addAll(look(client));
+        } catch (ClusterException unreachable) {
+            found.add(Finding.fail("daemon", String.valueOf(unreachable.getMessage()), remedy(unreachable)));
+        }
+        context.print(listing.print(found.stream().map(FindingRows::of).toList()));
+        boolean failed = found.stream().anyMatch(finding -> finding.level() == Finding.Level.FAIL);
+        return (failed ? ExitCode.ERROR : ExitCode.SUCCESS).number();
+    }
+
+    private String remedy(ClusterException unreachable) throws CommandException {
+        if (!(context.host() instanceof HostAddress.Unix)) {
+            return "run stackctl doctor on that host";
+        }
+        return String.valueOf(unreachable.getMessage()).contains("permission denied")
+                ? "run stackctl doctor as root"
+                : "start the daemon: " + DaemonHint.ofThisMachine().command();
+    }
+
+    private List<Finding> look(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
+        var status = client.status();
+        var found = new ArrayList<Finding>();
+        var daemon = new Build(status.version(), status.commit());
+        found.add(
+                daemon.agrees(Build.THIS)
+                        ? Finding.ok("daemon", "version " + daemon + ", process " + status.processId())
+                        : Finding.warn(
+                                "daemon",
+                                "version " + daemon + ", but the CLI is version " + Build.THIS,
+                                "restart the daemon after an upgrade"));
+        found.add(engine(status));
+        if (context.host() instanceof HostAddress.Unix) {
+            found.addAll(new KernelChecks(Path.of("/proc"), Path.of("/sys")).run(status.processId()));
+            found.addAll(routes(client, status));
+            found.addAll(new DataDirectoryChecks(
+                            Path.of(status.dataDirectory()), context.clock().instant())
+                    .run());
+        }
+        found.addAll(cluster(client, status));
+        return found;
+    }
+
+    private static List<Finding> routes(ClusterClient client, DaemonStatus status) throws InterruptedException {
+        if (!status.manager()) {
+            return List.of();
+        }
+        try {
+            return List.of(new RouteChecks(Path.of("/proc"), Path.of("/sys"))
+                    .run(client.swarm().cluster().addressPools()));
+        } catch (ClusterException toldElsewhere) {
+            return List.of();
+        }
+    }
+
+    private static Finding engine(DaemonStatus status) {
+        var engine = status.engine();
+        return engine.problem().isEmpty()
+                ? Finding.ok("engine", "version " + engine.version() + " at " + engine.socket())
+                : Finding.fail(
+                        "engine",
+                        engine.problem(),
+                        "start Docker Engine, or specify its socket with stackd --docker-host");
+    }
+
+    private List<Finding> cluster(ClusterClient client, DaemonStatus status) throws InterruptedException {
+        if (status.locked()) {
+            return List.of(
+                    Finding.fail("cluster", "this manager is locked and starts no tasks", "stackctl swarm unlock"));
+        }
+        if (!status.active() && !status.problem().isEmpty()) {
+            return List.of(Finding.warn("cluster", status.problem(), "stackctl swarm leave, then swarm join"));
+        }
+        if (!status.active()) {
+            return List.of(
+                    Finding.warn("cluster", "this node is not part of a swarm", "stackctl swarm init, or swarm join"));
+        }
+        if (!status.manager()) {
+            return List.of(Finding.ok(
+                    "cluster", "this node is a worker; run stackctl doctor on a manager to check the cluster"));
+        }
+        try {
+            var nodes = client.nodes();
+            var found = new ArrayList<>(new ClusterChecks(nodes).run(ClusterChecks.Reach::byTcp));
+            found.addAll(ways(client, nodes));
+            found.addAll(FilterChecks.of(nodes.nodes()));
+            var networks = client.networks().list();
+            found.addAll(OverlapChecks.of(nodes.nodes(), networks));
+            found.addAll(hosts(client, nodes, networks));
+            found.addAll(AddressChecks.of(networks));
+            status.swarm()
+                    .ifPresent(swarm -> found.addAll(
+                            AddressChecks.ofPools(swarm.addressPools(), swarm.usedSubnets(), swarm.poolSubnets())));
+            found.addAll(Ipv6Checks.of(nodes.nodes(), networks));
+            var tasks = client.tasks(Optional.empty(), List.of());
+            found.addAll(VolumeChecks.of(tasks, status.swarm().flatMap(Responses.SwarmSettings::volumeFailover)));
+            found.addAll(TaskChecks.of(TaskRows.warnings(
+                    tasks,
+                    TaskRows.filters(List.of()),
+                    new TaskRows.Options(
+                            false, false, true, false, context.clock().instant()))));
+            var before = client.swarm().diagnose();
+            TimeUnit.NANOSECONDS.sleep(Limits.DIAGNOSIS_LOOK.toNanos());
+            found.addAll(new ManagerChecks(nodes, before, client.swarm().diagnose()).run());
+            return found;
+        } catch (ClusterException failure) {
+            return List.of(
+                    Finding.fail(
+                            "managers",
+                            String.valueOf(failure.getMessage()),
+                            "restart the managers that are down; if they are permanently lost, see stackctl cluster recover --help"));
+        }
+    }
+
+    /** Runs the connectivity check, which older managers do not support. */
+    private static List<Finding> ways(ClusterClient client, Responses.Nodes nodes) throws InterruptedException {
+        if (nodes.nodes().size() < 2) {
+            return List.of();
+        }
+        try {
+            return new ConnectivityChecks(nodes.nodes(), client.swarm().probe()).run();
+        } catch (ClusterException failure) {
+            return List.of(Finding.warn(
+                    "packets between containers",
+                    "the managers could not run the connectivity check: " + failure.getMessage(),
+                    "upgrade the managers, or run stackctl doctor again"));
+        }
+    }
+
+    private static List<Finding> hosts(ClusterClient client, Responses.Nodes nodes, List<NetworkState> networks)
+            throws InterruptedException {
+        try {
+            var probed = client.swarm().probeHosts();
+            var found =
+                    new ArrayList<>(HostChecks.of(probed.hosts(), nodes.nodes().size()));
+            probed.dataPathRange().ifPresent(range -> found.add(OverlapChecks.ofRange(range, nodes.nodes(), networks)));
+            return found;
+        } catch (ClusterException failure) {
+            return List.of(Finding.warn(
+                    HostChecks.CHECK,
+                    "the managers could not query the nodes: " + failure.getMessage(),
+                    "upgrade the managers, or run stackctl doctor again"));
+        }
+    }
+}

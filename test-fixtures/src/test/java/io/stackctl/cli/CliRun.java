@@ -1,0 +1,90 @@
+package io.stackctl.cli;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.GlobalOptions;
+import io.stackctl.cli.command.Terminal;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * The result of one command run against a real daemon. The CLI runs in-process: a separate process costs a second of
+ * CPU time, which polling tests would take away from the daemons under test.
+ */
+public record CliRun(int code, String out, String err) {
+    /** Runs a command against the daemon on {@code socket}. */
+    public static CliRun of(Path socket, String input, String... arguments) {
+        var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));
+        return run(Map.of("USER", "tester"), input, whole.toArray(String[]::new));
+    }
+
+    /** Runs a command with the registry credentials in the {@code config.json} in {@code dockerConfig}. */
+    public static CliRun loggedIn(Path socket, Path dockerConfig, String... arguments) {
+        var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));
+        return run(
+                Map.of("USER", "tester", "DOCKER_CONFIG", dockerConfig.toString()), "", whole.toArray(String[]::new));
+    }
+
+    /** Starts a command in the background. {@code err} receives its error output as it is written. */
+    public static CompletableFuture<CliRun> begun(Path socket, ByteArrayOutputStream err, String... arguments) {
+        var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));
+        return CompletableFuture.supplyAsync(
+                () -> run(Map.of("USER", "tester"), "", ClusterClient::connect, err, whole.toArray(String[]::new)));
+    }
+
+    /** Runs a command with the contexts stored in {@code folder}. */
+    public static CliRun configured(Path folder, String... arguments) {
+        return run(Map.of("USER", "tester", "STACKCTL_CONFIG", folder.toString()), "", arguments);
+    }
+
+    /** Runs a command with the contexts stored in {@code folder}, calling {@code delay} before each connection. */
+    public static CliRun configured(Path folder, Runnable delay, String... arguments) {
+        return run(
+                Map.of("USER", "tester", "STACKCTL_CONFIG", folder.toString()),
+                "",
+                host -> {
+                    delay.run();
+                    return ClusterClient.connect(host);
+                },
+                arguments);
+    }
+
+    private static CliRun run(Map<String, String> environment, String input, String... arguments) {
+        return run(environment, input, ClusterClient::connect, arguments);
+    }
+
+    private static CliRun run(
+            Map<String, String> environment, String input, CommandContext.Connector connector, String... arguments) {
+        return run(environment, input, connector, new ByteArrayOutputStream(), arguments);
+    }
+
+    private static CliRun run(
+            Map<String, String> environment,
+            String input,
+            CommandContext.Connector connector,
+            ByteArrayOutputStream err,
+            String... arguments) {
+        var out = new ByteArrayOutputStream();
+        var terminal = new Terminal(
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                false,
+                false);
+        var context = new CommandContext(terminal, environment, InstantSource.system(), connector, new GlobalOptions());
+        int code = Stackctl.run(context, arguments);
+        return new CliRun(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the exit code and all output, for assertion messages. */
+    public String all() {
+        return "exit code " + code + "\n" + out + err;
+    }
+}

@@ -1,0 +1,55 @@
+package io.stackctl.e2e;
+
+import io.stackctl.fixtures.engine.EngineOptions;
+import io.stackctl.fixtures.engine.TestEngine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * One engine and one daemon shared by all tests that do not kill them, because starting them takes longer than most
+ * tests. Each test uses its own stacks. Both are stopped at the end of the run.
+ */
+final class SharedNode implements BeforeAllCallback {
+    private @Nullable Both both;
+
+    private record Both(TestEngine engine, Installation machine) implements AutoCloseable {
+        static Both start() {
+            var engine = TestEngine.start(EngineOptions.withLiveRestore());
+            try {
+                return new Both(
+                        engine,
+                        Installation.founded(Files.createTempDirectory("shared"), engine.host())
+                                .shared());
+            } catch (IOException e) {
+                engine.close();
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public void close() {
+            machine.close();
+            engine.close();
+        }
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        both = context.getRoot()
+                .getStore(ExtensionContext.Namespace.GLOBAL)
+                .getOrComputeIfAbsent(Both.class, _ -> Both.start(), Both.class);
+    }
+
+    TestEngine engine() {
+        return Objects.requireNonNull(both).engine();
+    }
+
+    Installation machine() {
+        return Objects.requireNonNull(both).machine();
+    }
+}

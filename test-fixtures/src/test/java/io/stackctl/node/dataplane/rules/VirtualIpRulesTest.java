@@ -1,0 +1,239 @@
+package io.stackctl.node.dataplane.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Table;
+import io.stackctl.fixtures.Await;
+import io.stackctl.node.dataplane.conntrack.ConnectionSelector;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Ipv4Address;
+import io.stackctl.spec.Subnet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Connections from containers to virtual IPs, on one host. */
+@Tag("e2e")
+class VirtualIpRulesTest {
+    private static final String BRIDGE = "br-0123456789ab";
+    private static final Ipv4Address SERVICE = address("10.5.0.100");
+
+    private static SimulatedHosts hosts;
+    private static KernelTable firewall;
+
+    @BeforeAll
+    static void wire() throws IOException {
+        hosts = SimulatedHosts.of("""
+                host 1
+                bridge 1 %1$s 10.5.0
+                container 1 %1$s 10.5.0.2 one
+                container 1 %1$s 10.5.0.3 two
+                container 1 %1$s 10.5.0.4 client
+                ip -n h1 address add 10.5.0.100/32 dev %1$s
+                for port in vone vtwo vclient; do ip -n h1 link set $port type bridge_slave hairpin on; done
+                """.formatted(BRIDGE));
+        firewall = new KernelTable(hosts.program("h1", "nft", "nftables"), "test", "vx-transit", _ -> 0);
+    }
+
+    @AfterAll
+    static void end() {
+        hosts.close();
+    }
+
+    static Ipv4Address address(String text) {
+        return Ipv4Address.parse(text).orElseThrow();
+    }
+
+    static NodeRules rules(Ipv4Address... tasks) {
+        return rules(0, tasks);
+    }
+
+    private static NodeRules rules(int resolver, Ipv4Address... tasks) {
+        return rules(resolver, false, List.of(), tasks);
+    }
+
+    private static NodeRules rules(int resolver, boolean internal, List<PortRules> ports, Ipv4Address... tasks) {
+        var services = Table.<Ipv4Address, List<Ipv4Address>>empty().with(SERVICE, List.of(tasks));
+        return new NodeRules(
+                Optional.empty(),
+                Immutable.sorted(List.of(
+                        new GuestNetwork(BRIDGE, Subnet.parse("10.5.0.0/24").orElseThrow()))),
+                List.of(new BridgeRules(BRIDGE, address("10.5.0.241"), internal, services)),
+                resolver,
+                ports,
+                Immutable.sorted(List.of(address("10.5.0.2"), address("10.5.0.3"), address("10.5.0.4"))));
+    }
+
+    @Test
+    void connectionsGoToEachTaskInTurn() throws IOException {
+        firewall.hold(rules(address("10.5.0.2"), address("10.5.0.3")));
+        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 4))
+                .containsExactlyInAnyOrder("one 10.5.0.4", "two 10.5.0.4", "one 10.5.0.4", "two 10.5.0.4");
+        assertThat(hosts.ask("client", "udp", "10.5.0.100", 80, 2))
+                .containsExactlyInAnyOrder("one 10.5.0.4", "two 10.5.0.4");
+    }
+
+    @Test
+    void aTaskReachesItselfByItsServicesAddress() throws IOException {
+        firewall.hold(rules(address("10.5.0.4")));
+        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 2)).containsOnly("client 10.5.0.241");
+    }
+
+    @Test
+    void aServiceThatNobodyServesRefusesAtOnce() throws IOException {
+        firewall.hold(rules());
+        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
+        assertThat(hosts.ask("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
+    }
+
+    @Test
+    void startingTasksTakeConnectionsOfTheirPeersOnly() throws IOException {
+        firewall.hold(rules());
+        firewall.hold(startingFor("10.5.0.4"));
+        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.4");
+        assertThat(hosts.ask("two", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
+
+        firewall.hold(startingFor("10.5.0.3"));
+        assertThat(hosts.ask("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
+        assertThat(hosts.ask("two", "udp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.3");
+
+        firewall.hold(rules());
+        assertThat(hosts.ask("two", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
+    }
+
+    private static NodeRules startingFor(String peer) {
+        var idle = rules();
+        var bridge = idle.bridges().getFirst();
+        var starting = bridge.starting()
+                .with(SERVICE, new StartingTasks<>(List.of(address(peer)), List.of(address("10.5.0.2"))));
+        return new NodeRules(
+                idle.ways(),
+                idle.guests(),
+                List.of(new BridgeRules(
+                        BRIDGE, bridge.gateway(), false, Optional.empty(), bridge.services(), starting)),
+                0,
+                List.of(),
+                idle.tasks());
+    }
+
+    /**
+     * The user configured parking for the published port, so the daemon's socket holds connections until a task is
+     * serving.
+     */
+    @Test
+    void aServiceThatNobodyServesHoldsItsPortAndRefusesAllOthers() throws IOException {
+        hosts.serve("h1", "socket", 8000, "");
+        var port = new PortRules(
+                "tcp", Optional.empty(), 8000, true, List.of(), 2000, List.of(), List.of(new Target(SERVICE, 80)));
+        for (boolean internal : new boolean[] {false, true}) {
+            firewall.hold(rules(0, internal, List.of(port)));
+            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("socket 10.5.0.4");
+            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 81, 1)).containsExactly("refused");
+            assertThat(hosts.ask("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
+            assertThat(hosts.ask("client", "tcp", "10.5.0.241", 8000, 1))
+                    .containsExactly(internal ? "refused" : "socket 10.5.0.4");
+        }
+        firewall.hold(rules(0, false, List.of(port), address("10.5.0.2")));
+        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.4");
+    }
+
+    /** A client that gets no response retries, and the daemon is back by then. */
+    @Test
+    void aNameIsNotRefusedWhileNobodyListensForIt() throws IOException {
+        firewall.hold(rules(26_353));
+        assertThat(hosts.ask("client", "udp", "10.5.0.241", 53, 1)).containsExactly("silence");
+        assertThat(hosts.ask("client", "udp", "10.5.0.241", 54, 1)).containsExactly("refused");
+    }
+
+    @Test
+    void aConnectionStaysWithItsTaskWhateverComesAfterIt() throws IOException {
+        firewall.hold(rules(address("10.5.0.2")));
+        try (var connection = hosts.talk("client", "tcp", "10.5.0.100", 80)) {
+            assertThat(connection.say()).isEqualTo("one 10.5.0.4");
+            firewall.hold(rules(address("10.5.0.3")));
+            assertThat(connection.say()).isEqualTo("one 10.5.0.4");
+            hosts.run("h1", "nft flush table ip test");
+            awaitRestored("two 10.5.0.4");
+            assertThat(connection.say()).isEqualTo("one 10.5.0.4");
+        }
+        assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("two 10.5.0.4");
+    }
+
+    @Test
+    void datagramsMoveToATaskThatServes() throws IOException {
+        var before = rules(address("10.5.0.2"));
+        var after = rules(address("10.5.0.3"));
+        firewall.hold(before);
+        try (var client = hosts.talk("client", "udp", "10.5.0.100", 80)) {
+            assertThat(client.say()).isEqualTo("one 10.5.0.4");
+            firewall.hold(after);
+            hosts.forget("h1", StaleConnections.between(before, after));
+            assertThat(client.say()).isEqualTo("two 10.5.0.4");
+        }
+    }
+
+    @Test
+    void whoIsConnectedToATaskThatIsGoneHearsIt() throws IOException {
+        firewall.hold(rules(address("10.5.0.2")));
+        try (var connection = hosts.talk("client", "tcp", "10.5.0.100", 80)) {
+            assertThat(connection.say()).isEqualTo("one 10.5.0.4");
+            hosts.run("h1", "ip link set vone down");
+            firewall.hold(rules(address("10.5.0.3")));
+            hosts.forget("h1", List.of(ConnectionSelector.answeredBy(InetAddress.ofLiteral("10.5.0.2"))));
+            assertThat(connection.say()).isEqualTo("ended");
+        } finally {
+            hosts.run("h1", "ip link set vone up");
+        }
+    }
+
+    @Test
+    void whatSomebodyFlushedIsPutBack() throws IOException {
+        firewall.hold(rules(address("10.5.0.2")));
+        for (var flush : List.of("nft flush ruleset", "nft delete table ip test", "nft flush table ip test")) {
+            hosts.run("h1", flush);
+            assertThat(hosts.ask("client", "tcp", "10.5.0.100", 80, 1))
+                    .as(flush)
+                    .containsExactly("refused");
+            awaitRestored("one 10.5.0.4");
+        }
+    }
+
+    private static void awaitRestored(String answer) {
+        Await.until("the table is restored", Duration.ofSeconds(60), () -> {
+            try {
+                firewall.check();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return hosts.ask("client", "tcp", "10.5.0.100", 80, 1).equals(List.of(answer));
+        });
+    }
+
+    /**
+     * The kernel's default timeout for these is a minute. A later response would come from an address that the client
+     * never connected to.
+     */
+    @Test
+    void aConnectionThatOneSideHasClosedIsRememberedForHours() throws IOException {
+        firewall.hold(rules(address("10.5.0.2")));
+        hosts.run("client", """
+                perl -MIO::Socket::INET -e '
+                  $s = IO::Socket::INET->new("10.5.0.100:80") or die;
+                  syswrite $s, "stay"; sysread $s, $x, 9; shutdown $s, 1; kill "STOP", $$' &
+                """);
+        Await.until(
+                "the connection is half closed",
+                Duration.ofSeconds(20),
+                () -> hosts.read("h1", "conntrack -L -p tcp --orig-dst 10.5.0.100 --state CLOSE_WAIT 2>&1")
+                        .contains("CLOSE_WAIT"));
+        assertThat(hosts.read("h1", "conntrack -L -p tcp --orig-dst 10.5.0.100 --state CLOSE_WAIT 2>&1"))
+                .containsPattern("tcp +6 4[0-9]{4} CLOSE_WAIT");
+    }
+}

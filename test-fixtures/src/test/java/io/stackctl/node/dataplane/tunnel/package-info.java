@@ -1,0 +1,4 @@
+@NullMarked
+package io.stackctl.node.dataplane.tunnel;
+
+import org.jspecify.annotations.NullMarked;

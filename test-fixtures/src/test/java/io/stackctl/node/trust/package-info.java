@@ -1,4 +1,0 @@
-@NullMarked
-package io.stackctl.node.trust;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.stackctl.node.tunnel;
-
-import org.jspecify.annotations.NullMarked;

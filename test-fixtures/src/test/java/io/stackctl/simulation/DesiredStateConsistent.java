@@ -1,0 +1,109 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.view.DnsZone;
+import io.stackctl.view.Frontend;
+import io.stackctl.view.NodePicture;
+import io.stackctl.view.PictureDelta;
+import io.stackctl.view.Pictures;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.DesiredNodeStateCodec;
+import io.stackctl.wire.FieldFormats;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The incrementally updated desired node state equals a full rebuild, on the manager and on agents that receive only
+ * deltas. Checked every few transactions, because rebuilding is expensive.
+ */
+final class DesiredStateConsistent implements Invariant {
+    private static final int EVERY = 8;
+
+    private Optional<Pictures> followed = Optional.empty();
+    private final SortedMap<NodeId, NodePicture> told = new TreeMap<>();
+    private final SortedMap<NodeId, NodePicture> toldOlder = new TreeMap<>();
+    private int transactions;
+
+    @Override
+    public void committed(World world, List<Change> changes) {
+        followed = Optional.of(followed.map(pictures -> pictures.next(world.state, changes))
+                .orElseGet(() -> Pictures.of(world.state)));
+        if (++transactions % EVERY == 0) {
+            compare(world);
+        }
+    }
+
+    @Override
+    public void atTheEnd(World world) {
+        compare(world);
+    }
+
+    private void compare(World world) {
+        var anew = Pictures.of(world.state);
+        for (var node : world.state.nodes()) {
+            var is = followed.orElse(anew).picture(node.id());
+            var should = anew.picture(node.id());
+            Violation.unless(
+                    is.equals(should),
+                    "the desired state of node %s is %s, but a rebuild gives %s",
+                    node.id(),
+                    is,
+                    should);
+            tell(node.id(), should);
+        }
+    }
+
+    /** An agent that supports only format 1 gets the same DNS names and the same backends for each published port. */
+    private void tellOlder(NodeId node, Optional<NodePicture> before, NodePicture picture) throws DecodeException {
+        var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.between(old, picture)))
+                .orElseGet(() -> DesiredNodeStateCodec.toMessage(picture))
+                .setRevision(picture.revision().value())
+                .build();
+        var heard = DesiredNodeStateCodec.fromMessage(
+                FieldFormats.without(message, 1), node, Optional.ofNullable(toldOlder.get(node)));
+        Violation.unless(
+                serviceNames(heard).equals(serviceNames(picture))
+                        && behindPorts(heard).equals(behindPorts(picture)),
+                "older node %s was sent %s, but decoded %s",
+                node,
+                picture,
+                heard);
+        toldOlder.put(node, heard);
+    }
+
+    /** Returns the zones without their hosts, which were added in format 6. */
+    private static SortedMap<NetworkId, DnsZone> serviceNames(NodePicture picture) {
+        var zones = new TreeMap<>(picture.zones());
+        zones.replaceAll((_, zone) -> new DnsZone(zone.names()));
+        return zones;
+    }
+
+    private static List<List<TaskKey>> behindPorts(NodePicture picture) {
+        return picture.frontends().stream()
+                .map(frontend ->
+                        frontend.backends().stream().map(Frontend.Backend::task).toList())
+                .toList();
+    }
+
+    /** Sends the state as an agent receives it: in full at first, then as deltas. */
+    private void tell(NodeId node, NodePicture picture) {
+        var before = Optional.ofNullable(told.get(node));
+        var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.inDetail(old, picture)))
+                .orElseGet(() -> DesiredNodeStateCodec.toMessage(picture))
+                .setRevision(picture.revision().value())
+                .build();
+        try {
+            var heard = DesiredNodeStateCodec.fromMessage(message, node, before);
+            Violation.unless(heard.equals(picture), "%s was sent %s, but decoded %s", node, picture, heard);
+            told.put(node, heard);
+            tellOlder(node, before, picture);
+        } catch (DecodeException e) {
+            throw new Violation(node + " cannot decode its desired state: " + e);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskKey;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A slot with a lease never has two processes, even counting nodes that were lost or removed. */
+final class LeasedSlotRunsOnce implements Invariant {
+    private static final String WAITS = "until its lease expires";
+
+    @Override
+    public void beforeStart(World world, NodeId node, TaskKey key) {
+        var starting = all(world)
+                .flatMap(agent -> Optional.ofNullable(agent.containers.get(key)).stream())
+                .filter(container -> container.lease.isPresent())
+                .findFirst();
+        starting.ifPresent(container -> alone(world, node, key, container));
+    }
+
+    private static Stream<Agent> all(World world) {
+        return Stream.concat(world.agents.values().stream(), world.gone.stream());
+    }
+
+    private static void alone(World world, NodeId node, TaskKey key, Container starting) {
+        all(world)
+                .forEach(agent -> agent.containers.forEach((other, container) -> Violation.unless(
+                        !container.live()
+                                || other.equals(key)
+                                || !other.service().equals(key.service())
+                                || !container.slot.equals(starting.slot),
+                        "%s starts on %s while %s runs on %s, which has a lease",
+                        key,
+                        node,
+                        other,
+                        agent.node())));
+    }
+
+    @Override
+    public void changed(World world, String who, ClusterState state, Optional<Task> was, Task is) {
+        boolean waits = is.waiting().filter(why -> why.contains(WAITS)).isPresent();
+        if (waits && !was.map(Task::waiting).equals(Optional.of(is.waiting()))) {
+            world.coverage.hit(Fault.LEASE_WAITED_FOR);
+        }
+    }
+}

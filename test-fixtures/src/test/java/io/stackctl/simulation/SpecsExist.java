@@ -1,0 +1,14 @@
+package io.stackctl.simulation;
+
+/** The spec of every service and task exists. */
+final class SpecsExist implements Invariant {
+    @Override
+    public void afterCommit(World world) {
+        for (var service : world.state.services()) {
+            Violation.unless(world.state.specs().contains(service.spec()), "no spec for %s", service);
+        }
+        for (var task : world.tasks()) {
+            Violation.unless(world.state.specs().contains(task.spec()), "no spec for %s", task);
+        }
+    }
+}

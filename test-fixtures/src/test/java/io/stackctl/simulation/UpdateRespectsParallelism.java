@@ -1,0 +1,42 @@
+package io.stackctl.simulation;
+
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Slot;
+import java.util.TreeMap;
+
+/** Without faults, a rollout to a good image replaces no more slots at a time than its parallelism. */
+final class UpdateRespectsParallelism implements Invariant {
+    @Override
+    public void afterCommit(World world) {
+        if (!world.calm) {
+            return;
+        }
+        for (var service : world.state.services()) {
+            if (!(service.progress() instanceof Progress.Rolling rolling)) {
+                continue;
+            }
+            boolean back = rolling.direction() == Progress.Direction.BACK;
+            if (!back && service.previous().isEmpty()) {
+                continue;
+            }
+            var spec = world.state.spec(service);
+            var policy = back ? spec.rollback() : spec.update();
+            if (policy.parallelism() == 0 || !Images.good(spec.container().image())) {
+                continue;
+            }
+            var slots = new TreeMap<Slot, Integer>();
+            for (var task : world.state.tasks().of(service.id())) {
+                if (task.staying() && task.alive()) {
+                    slots.merge(task.slot(), 1, Integer::sum);
+                }
+            }
+            long inWork = slots.values().stream().filter(count -> count > 1).count();
+            Violation.unless(
+                    inWork <= policy.parallelism(),
+                    "%s is replacing %s slots at a time: %s",
+                    service.name(),
+                    inWork,
+                    rolling);
+        }
+    }
+}
