@@ -216,9 +216,8 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         }
     }
 
-    @SuppressWarnings(
-            "ReferenceEquality") // Identity comparison is cheap and safe: an equal but distinct object is simply stored
-                                 // again.
+    // Identity comparison is cheap and safe: an equal but distinct object is simply stored again.
+    @SuppressWarnings("ReferenceEquality")
     private static <K extends Comparable<K>, V> @Nullable Row<K, V> put(@Nullable Row<K, V> row, K key, V value) {
         if (row == null) {
             return new Row<>(key, value, 1, 1, null, null);
