@@ -33,6 +33,10 @@ final class IdleCluster implements AutoCloseable {
             "-XX:Tier4InvocationThreshold=50000",
             "-XX:Tier4MinInvocationThreshold=6000",
             "-XX:Tier4CompileThreshold=150000",
+            "-XX:CompileCommand=quiet",
+            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.GaloisCounterMode::implGCMCrypt,0.01",
+            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.GHASH::update,0.01",
+            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.CounterMode::crypt,0.01",
             "-Dio.netty.allocator.numDirectArenas=1");
     private static final List<String> OF_MANY_DAEMONS = List.of("-XX:+UseSerialGC", "-Xmx4g", "-Xss256k");
 
