@@ -16,6 +16,7 @@ import io.stackctl.view.TaskPlaceholders;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * A named, node-local volume as one task mounts it.
@@ -59,11 +60,26 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
     /** The volumes of all slots of the service. */
     public static List<VolumeMount> of(ServiceSpec spec) {
         var mounts = new TreeMap<String, VolumeMount>();
-        int slots = spec.mode() instanceof Mode.Replicated(int replicas) && hasPlaceholders(spec) ? replicas : 1;
-        for (int slot = 1; slot <= Math.max(1, slots); slot++) {
+        int slots = distinctSlots(spec);
+        for (int slot = 1; slot <= slots; slot++) {
             of(spec, new Slot.Replica(slot)).forEach(mount -> mounts.put(mount.name(), mount));
         }
         return List.copyOf(mounts.values());
+    }
+
+    /** Whether this mount of the spec is of the named, node-local volume in any slot. */
+    public static boolean refersTo(ServiceSpec spec, MountSpec.Volume mount, String name) {
+        return mount.onNodeDisk()
+                && IntStream.rangeClosed(1, distinctSlots(spec))
+                        .mapToObj(slot -> stableName(mount.name().orElseThrow(), spec, new Slot.Replica(slot)))
+                        .anyMatch(Optional.of(name)::equals);
+    }
+
+    /** The number of slots whose volumes can differ. */
+    private static int distinctSlots(ServiceSpec spec) {
+        return spec.mode() instanceof Mode.Replicated(int replicas) && hasPlaceholders(spec)
+                ? Math.max(1, replicas)
+                : 1;
     }
 
     private static VolumeMount both(VolumeMount one, VolumeMount other) {

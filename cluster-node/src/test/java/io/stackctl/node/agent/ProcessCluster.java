@@ -17,6 +17,7 @@ import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.control.api.ImageDigests;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.request.InitializeCluster;
+import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.spec.Subnet;
@@ -50,6 +51,9 @@ public final class ProcessCluster implements AutoCloseable {
      * saved.
      */
     private int agents;
+
+    /** The highest log format that the agent reports. */
+    private int formats = 1;
 
     public ProcessCluster(Path folder) throws Exception {
         this(folder, (_, _) -> Optional.empty());
@@ -103,7 +107,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     private Agent startAgent() throws IOException {
         var started = new Agent(
-                new Agent.Settings(WorkerFixture.OWNER, 1, 1, ""),
+                new Agent.Settings(WorkerFixture.OWNER, 1, formats, ""),
                 new GrpcManagerLink(() -> link),
                 bench.worker,
                 bench.reporter,
@@ -156,5 +160,19 @@ public final class ProcessCluster implements AutoCloseable {
         server.shutdownNow();
         manager.close();
         ContainedBugs.assertNone(bugs);
+    }
+
+    /** Restarts the agent as one of the current version, and waits until the manager knows. */
+    public void upgradeAgent() throws IOException {
+        formats = LogFormat.HIGHEST;
+        restartAgent();
+        Await.until(
+                "the node is upgraded",
+                LIMIT,
+                () -> store.state()
+                        .nodes()
+                        .values()
+                        .anyMatch(node -> node.description().formats() == formats
+                                && node.status().state() == Node.State.READY));
     }
 }

@@ -5,6 +5,7 @@ import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
+import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.Pairs;
@@ -87,16 +88,11 @@ final class VolumeListing {
                 .orElse("");
     }
 
-    /** The mounts that refer to the volume, directly or through a template that starts like its name. */
+    /** The mounts that refer to the volume, directly or through a template. */
     static Stream<MountSpec.Volume> mounts(VolumeUsers users, String name) {
         return users.of(name).stream()
-                .flatMap(user -> user.spec().container().mounts().stream())
-                .flatMap(mount -> mount instanceof MountSpec.Volume volume ? Stream.of(volume) : Stream.empty())
-                .filter(volume -> volume.onNodeDisk() && refersTo(volume.name().orElseThrow(), name));
-    }
-
-    private static boolean refersTo(String source, String name) {
-        int template = source.indexOf("{{");
-        return template < 0 ? source.equals(name) : name.startsWith(source.substring(0, template));
+                .flatMap(user -> user.spec().container().mounts().stream()
+                        .flatMap(mount -> mount instanceof MountSpec.Volume volume ? Stream.of(volume) : Stream.empty())
+                        .filter(volume -> VolumeMount.refersTo(user.spec(), volume, name)));
     }
 }

@@ -1,0 +1,163 @@
+package io.stackctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.node.agent.ProcessCluster;
+import io.stackctl.node.docker.EngineVolumes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which volumes and copies {@code rm --volumes} and {@code volume move} act on. */
+class VolumeSelectionTest {
+    private static final Map<String, String> OF_SHOP = Map.of("com.docker.stack.namespace", "shop");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private final FakeVolumes volumes = new FakeVolumes();
+    private ProcessCluster cluster;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new ProcessCluster(folder);
+        cluster.engine().addImage("alpine:latest");
+        cluster.engine().useVolumes(volumes);
+        cluster.upgradeAgent();
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void removingAStackKeepsExternalAndSharedVolumes() throws IOException {
+        // The stack created "adopted" before it declared it as external.
+        List.of("shop_data", "shop_shared", "adopted").forEach(name -> volumes.create(name, OF_SHOP));
+        deploy(
+                "shop",
+                "[data:/data, shared:/shared, adopted:/adopted]",
+                "{data: {}, shared: {}, adopted: {external: true}}");
+        deploy("other", "[shop_shared:/shared]", "{shop_shared: {external: true}}");
+
+        assertThat(good("rm --volumes --yes shop").err())
+                .contains("Keeping volume shop_shared, which is also used by other_db");
+        assertThat(volumes.byName).containsOnlyKeys("adopted", "shop_shared");
+    }
+
+    @Test
+    void aTemplateDoesNotMakeAnExternalVolumeTheStacks() throws IOException {
+        volumes.create("shop_db-1", OF_SHOP);
+        volumes.create("archive", Map.of());
+        deploy(
+                "shop",
+                "[data:/data, archive:/archive]",
+                "{data: {name: '{{.Service.Name}}-{{.Task.Slot}}'}, archive: {external: true}}");
+
+        good("rm --volumes --yes shop");
+
+        assertThat(volumes.byName).containsOnlyKeys("archive");
+    }
+
+    @Test
+    void fromMustNameANodeWithACurrentCopy() throws IOException {
+        volumes.create("shop_data", OF_SHOP);
+        deploy("shop", "[data:/data]", "{data: {}}");
+        var move = "volume move --from %s shop_data " + node();
+
+        assertThat(good(move.formatted(node())).err()).contains("is already on node");
+        assertThat(refused(move.formatted("nowhere"))).contains("no such node: nowhere");
+        good("rm shop");
+        good("volume forget --yes shop_data");
+        assertThat(refused(move.formatted(node()))).contains("is not the current one");
+    }
+
+    @Test
+    void aMoveWarnsIfConstraintsExcludeTheTarget() throws IOException {
+        volumes.create("shop_data", OF_SHOP);
+        var file = Files.writeString(folder.resolve("shop.yml"), """
+                services:
+                  db:
+                    image: alpine
+                    volumes: [data:/data]
+                    deploy: {placement: {constraints: [node.labels.disk == ssd]}}
+                volumes: {data: {}}
+                """);
+        good("deploy --detach --resolve-image never -c " + file + " shop");
+
+        assertThat(good("volume move --use-existing shop_data " + node()).err())
+                .contains("warning: the placement constraints of service shop_db exclude node", "Switched shop_data");
+    }
+
+    private void deploy(String stack, String mounts, String definitions) throws IOException {
+        var file = Files.writeString(folder.resolve(stack + ".yml"), """
+                services:
+                  db: {image: alpine, volumes: %s, deploy: {update_config: {monitor: 1ms}}}
+                volumes: %s
+                """.formatted(mounts, definitions));
+        good("deploy --resolve-image never -c " + file + " " + stack);
+    }
+
+    private String node() {
+        return good("node ls -q").out().strip();
+    }
+
+    private ProcessRun good(String line) {
+        var run = ProcessRun.of(cluster, line.split(" ", -1));
+        assertThat(run.code()).as(run.err()).isZero();
+        return run;
+    }
+
+    private String refused(String line) {
+        var run = ProcessRun.of(cluster, line.split(" ", -1));
+        assertThat(run.code()).as(run.err()).isNotZero();
+        return run.err();
+    }
+
+    /** Volumes that share one directory, to which nothing is written. */
+    private final class FakeVolumes implements EngineVolumes {
+        private final Map<String, Volume> byName = new ConcurrentSkipListMap<>();
+
+        void create(String name, Map<String, String> labels) {
+            var _ = ensure(name, labels, Map.of());
+        }
+
+        @Override
+        public List<Volume> list() {
+            return List.copyOf(byName.values());
+        }
+
+        @Override
+        public Optional<Volume> find(String name) {
+            return Optional.ofNullable(byName.get(name));
+        }
+
+        @Override
+        public Volume ensure(String name, Map<String, String> labels, Map<String, String> options) {
+            return byName.computeIfAbsent(
+                    name,
+                    _ -> new Volume(
+                            name, "local", folder.toString(), "", new TreeMap<>(labels), new TreeMap<>(options)));
+        }
+
+        @Override
+        public List<User> users(String name) {
+            return List.of();
+        }
+
+        @Override
+        public void remove(String name) {
+            byName.remove(name);
+        }
+    }
+}
