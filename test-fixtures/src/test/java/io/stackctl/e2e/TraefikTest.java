@@ -62,6 +62,14 @@ class TraefikTest {
                     volumes: ["%s:/traefik:ro", "%s:/pebble.pem:ro", "%3$s:%3$s:ro"]
                   whoami:
                 """.formatted(ClientPrograms.traefik(), acme.certificate(), loader()) + BACKEND);
+        // Traefik orders a certificate within a second of its start and does not retry a failed challenge, so the route
+        // is enabled only when the worker forwards port 80.
+        var unrouted = manager.write("unrouted.yml", """
+                version: "3.8"
+                services:
+                  whoami:
+                    deploy: {labels: [traefik.enable=false]}
+                """);
         var deploy = new ProcessBuilder(
                         Member.STACKCTL.toString(),
                         "--host",
@@ -75,6 +83,8 @@ class TraefikTest {
                         SAMPLES.resolve("https.yml").toString(),
                         "-c",
                         local.toString(),
+                        "-c",
+                        unrouted.toString(),
                         "traefik")
                 .redirectErrorStream(true);
         deploy.environment()
@@ -82,6 +92,12 @@ class TraefikTest {
         var process = deploy.start();
         var output = process.inputReader().readAllAsString();
         assertThat(process.waitFor()).as(output).isZero();
+        Await.until(
+                "the worker forwards port 80",
+                LabCluster.LIMIT,
+                () -> outside(curl(WHOAMI, 80) + " -w '%{http_code}' http://" + WHOAMI + "/")
+                        .equals("301"));
+        manager.good("service", "update", "--label-add", "traefik.enable=true", "traefik_whoami");
         awaitRoute(WHOAMI);
     }
 
