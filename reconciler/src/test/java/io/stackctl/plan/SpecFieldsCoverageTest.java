@@ -35,6 +35,13 @@ class SpecFieldsCoverageTest {
             }
             var other = (ServiceSpec) variant.value();
             var diff = SpecDiff.between(base, other);
+            if (variant.path().startsWith(".submitted.")) {
+                // How a client spelled the spec is not a change.
+                assertThat(diff.isEmpty() && other.keepsTasksOf(base))
+                        .as(variant.path())
+                        .isTrue();
+                continue;
+            }
             boolean replaces = diff.fields().stream().anyMatch(FieldChange::replacesTasks);
             if (diff.isEmpty() || replaces == other.keepsTasksOf(base)) {
                 silent.add(variant.path() + " " + diff);
