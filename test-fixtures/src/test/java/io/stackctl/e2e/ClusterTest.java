@@ -125,6 +125,12 @@ class ClusterTest {
         });
         var asSeen = names.stream().map(name -> name + " " + Fabric.OUTSIDE).collect(Collectors.toSet());
         for (var member : cluster.members()) {
+            // A daemon that started before its engine, as after a reboot, uses the proxy until its next firewall check.
+            Await.until(
+                    member.name() + " routes with nftables",
+                    LabCluster.LIMIT,
+                    () -> manager.good("node", "inspect", "--pretty", member.name())
+                            .contains("Published Ports:\tvia nftables"));
             var answers = new HashSet<String>();
             Await.until(member.name() + " routes to both tasks", LabCluster.LIMIT, () -> {
                 answers.addAll(askedFromOutside(member, 8080, 4));
