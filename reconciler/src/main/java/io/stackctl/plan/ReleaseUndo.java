@@ -7,6 +7,7 @@ import io.stackctl.cluster.Ids;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.release.Release;
 import io.stackctl.release.Scaling;
 import io.stackctl.spec.ServiceSpec;
@@ -122,8 +123,16 @@ public final class ReleaseUndo {
         }
         var released = release.key(live.id());
         boolean scaled = released.map(its -> !its.equals(live.spec()) && Scaling.only(state.spec(its), running))
-                .orElseGet(() -> live.updatedAt().isAfter(release.revision().at()));
+                .orElseGet(() -> live.updatedAt().isAfter(leftTheFile(live)));
         return scaled ? before.withMode(running.mode()) : before;
+    }
+
+    /** When the release dropped the service. Manual updates may have added revisions since. */
+    private Instant leftTheFile(Service live) {
+        return release.stack().revisions().reversed().stream()
+                .takeWhile(revision -> Release.key(revision, live.id()).isEmpty())
+                .map(StackRevision::at)
+                .reduce(release.revision().at(), (_, earlier) -> earlier);
     }
 
     /** A failed service keeps its failure reason while it is being removed, for clients that are waiting on it. */

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Place;
+import io.stackctl.spec.RunOnce;
 import io.stackctl.volume.VolumeMount;
 import java.util.Comparator;
 import java.util.Optional;
@@ -25,6 +26,8 @@ final class VolumeLocator implements Stage {
         }
         var services = draft.services().stream()
                 .filter(service -> !service.removing() && VolumeMount.any(draft.spec(service)))
+                // A pre-deploy command or a run follows its service's data, and says nothing about where that is.
+                .filter(service -> RunOnce.source(draft.spec(service)).isEmpty())
                 .sorted(Comparator.comparing(service -> VolumeMount.isOneOff(draft.spec(service))))
                 .toList();
         for (var service : services) {

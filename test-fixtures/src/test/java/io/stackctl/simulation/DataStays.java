@@ -39,7 +39,9 @@ final class DataStays implements Invariant {
     void failover(boolean enabled) {
         failover = enabled;
         // With failover the model does not know which copy is in use until a task is placed again.
-        used.clear();
+        if (enabled) {
+            used.clear();
+        }
         everFailedOver |= enabled;
     }
 

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@code service rm} followed by {@code abort}. */
-class ManualRemovalTest {
+/** Tests Manual changes, such as {@code service rm}, followed by {@code abort}. */
+class ManualChangeAbortTest {
     private final ReleaseSteps steps = new ReleaseSteps(OperatorScenario.ofNodes(1));
 
     @AfterEach
@@ -39,5 +39,17 @@ class ManualRemovalTest {
         steps.scenario.comesToRest();
 
         assertThat(steps.services()).containsExactly("a_web good:2 x2");
+    }
+
+    @Test
+    void aServiceThatAwaitsPruningKeepsItsScaleThroughALaterUpdateAndAnAbort() {
+        steps.deploy("mail good:1", "web good:2");
+        steps.begin("web hanging:3");
+        steps.accepted(new OperatorCommand.Scale("a", "mail", 3));
+        steps.accepted(new OperatorCommand.Update("a", "web", "hanging:4", 0));
+        steps.accepted(new OperatorCommand.Abort("a"));
+        steps.scenario.comesToRest();
+
+        assertThat(steps.services()).containsExactly("a_mail good:1 x3", "a_web good:2 x2");
     }
 }
