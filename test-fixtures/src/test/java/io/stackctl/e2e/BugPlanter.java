@@ -45,7 +45,7 @@ public final class BugPlanter implements ClassFileTransformer {
         WHOLE_TICK("reconcile/Draft", "state", "ClusterState"),
         ASSIGNMENT("view/Assignments", "of", "TaskAssignment"),
         SHARED_VIEW("view/Frontends", "inOrder", "List"),
-        ENCODING("wire/PictureCodec", "task", "TaskAssignmentMessage"),
+        ENCODING("wire/DesiredNodeStateCodec", "task", "TaskAssignmentMessage"),
         OPEN_SECRET("node/control/request/ContentVault", "open", "byte[]"),
         EVENTS("event/ClusterEvents", "of", "List"),
         APPLY("cluster/ClusterState", "apply", "Applied");
