@@ -70,7 +70,7 @@ final class ComposeReader {
                             .withLabel("write \"" + written + "\" in quotes"));
             return Optional.of(ComposeVersion.LATEST);
         }
-        if (reading == Reading.OURS && isVersionTwo(root)) {
+        if (reading != Reading.PEER && isVersionTwo(root)) {
             return Optional.of(ComposeVersion.LATEST);
         }
         Optional<ComposeVersion> known = ComposeVersion.parse(text);

@@ -99,7 +99,7 @@ final class Composition {
             complete = false;
             return Optional.empty();
         }
-        Yaml.Mapping root = reading == Reading.OURS
+        Yaml.Mapping root = reading != Reading.PEER
                 ? file.get().tags().own(file.get().root())
                 : file.get().root();
         Yaml.Mapping allowed = ForbiddenKeys.check(root, reading, diagnostics);
@@ -120,7 +120,7 @@ final class Composition {
 
     /** Docker does not support merge tags and ignores them. */
     MergeTags tags(Part part) {
-        return part.context().reading() == Reading.OURS ? part.file().tags() : MergeTags.NONE;
+        return part.context().reading() != Reading.PEER ? part.file().tags() : MergeTags.NONE;
     }
 
     void circle(Span place, String what) {

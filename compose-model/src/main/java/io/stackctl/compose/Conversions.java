@@ -90,7 +90,7 @@ final class Conversions {
     private static final int LONGEST_RULE = 6;
 
     static Result convert(YamlPath path, Yaml.Scalar scalar, Reading reading) {
-        Optional<Kind> kind = dockerKind(path).or(() -> reading == Reading.OURS ? schemaKind(path) : Optional.empty());
+        Optional<Kind> kind = dockerKind(path).or(() -> reading != Reading.PEER ? schemaKind(path) : Optional.empty());
         if (kind.isEmpty()) {
             return new Converted(scalar);
         }

@@ -47,7 +47,7 @@ final class CrossCheck {
             new ServiceCheck(file, service, reading, diagnostics).check();
             new DeployCheck(service, reading, diagnostics).check();
         });
-        if (reading == Reading.OURS) {
+        if (reading != Reading.PEER) {
             file.networks().values().forEach(this::subnets);
             new DependencyCheck(file, diagnostics).check();
         }
@@ -123,7 +123,7 @@ final class CrossCheck {
     private void contents(String kind, SortedMap<String, FileObject> objects, int limit) {
         for (FileObject object : objects.values()) {
             object.driver()
-                    .filter(_ -> reading == Reading.OURS)
+                    .filter(_ -> reading != Reading.PEER)
                     .ifPresent(driver -> diagnostics.add(
                             Diagnostic.at(driver.span(), Code.FORBIDDEN_KEY, kind + " drivers are not supported")
                                     .withLabel("use `file`, or `external: true`")));
@@ -151,7 +151,7 @@ final class CrossCheck {
 
     private void driver(FileObject object) {
         object.templateDriver()
-                .filter(driver -> reading == Reading.OURS && !driver.equals(ContentVersion.GOLANG))
+                .filter(driver -> reading != Reading.PEER && !driver.equals(ContentVersion.GOLANG))
                 .ifPresent(driver -> diagnostics.add(
                         Diagnostic.at(object.span(), Code.INVALID_VALUE, "unknown template driver `" + driver + "`")
                                 .withLabel("use `template_driver: golang`")));
@@ -159,7 +159,7 @@ final class CrossCheck {
 
     private void content(String kind, FileObject object, Span place, byte[] content, int limit) {
         size(kind, object, place, content.length, limit);
-        if (reading == Reading.OURS && object.templateDriver().isPresent()) {
+        if (reading != Reading.PEER && object.templateDriver().isPresent()) {
             GoTemplate.mistakeInFile(new String(content, StandardCharsets.UTF_8))
                     .ifPresent(mistake -> diagnostics.add(Diagnostic.at(
                                     place,
@@ -172,7 +172,7 @@ final class CrossCheck {
     }
 
     private void size(String kind, FileObject object, Span place, int size, int limit) {
-        if (reading == Reading.OURS && (size == 0 || size >= limit)) {
+        if (reading != Reading.PEER && (size == 0 || size >= limit)) {
             diagnostics.add(Diagnostic.at(
                             place, Code.INVALID_CONTENT_SIZE, kind + " `" + object.key() + "` has " + size + " bytes")
                     .withLabel("the size must be 1 to " + (limit - 1) + " bytes"));

@@ -66,7 +66,7 @@ final class DeployCheck {
             notNegative("delay", policy.delay());
             notNegative("window", policy.window());
         });
-        if (reading == Reading.OURS) {
+        if (reading != Reading.PEER) {
             whatTheManagerRefuses();
         }
     }
@@ -151,7 +151,7 @@ final class DeployCheck {
         notNegative("delay", rollout.delay());
         notNegative("monitor", rollout.monitor());
         rollout.maxFailureRatio()
-                .filter(ratio -> reading == Reading.OURS && (ratio.value() < 0 || ratio.value() > 1))
+                .filter(ratio -> reading != Reading.PEER && (ratio.value() < 0 || ratio.value() > 1))
                 .ifPresent(ratio -> report(
                         ratio.span(),
                         Code.INVALID_NUMBER,
@@ -168,7 +168,7 @@ final class DeployCheck {
                         Code.INVALID_RESOURCES,
                         "`" + cpus.value() + "` is not a valid number of CPUs",
                         "for example, `0.5`");
-            } else if (reading == Reading.OURS
+            } else if (reading != Reading.PEER
                     && number.get().signum() != 0
                     && number.get().compareTo(new BigDecimal("0.001")) < 0) {
                 report(cpus.span(), Code.INVALID_RESOURCES, "`cpus` must be at least 0.001", "increase the value");
@@ -176,7 +176,7 @@ final class DeployCheck {
         });
         resources
                 .memory()
-                .filter(memory -> reading == Reading.OURS && memory.value() < LEAST_MEMORY)
+                .filter(memory -> reading != Reading.PEER && memory.value() < LEAST_MEMORY)
                 .ifPresent(memory -> report(
                         memory.span(),
                         Code.INVALID_RESOURCES,

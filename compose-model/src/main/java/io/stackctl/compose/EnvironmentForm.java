@@ -99,7 +99,7 @@ final class EnvironmentForm {
         Optional<String> found = written.isEmpty()
                 ? context.environment().get(name)
                 : context.environment().ofProcess(name);
-        if (written.isPresent() && !found.orElse("").isEmpty() && context.reading() == Reading.OURS) {
+        if (written.isPresent() && !found.orElse("").isEmpty() && context.reading() != Reading.PEER) {
             context.warn(
                     value.span(),
                     Code.EMPTY_VALUE_FILLED,
@@ -128,7 +128,7 @@ final class EnvironmentForm {
                 switch (EnvFile.parse(found.bytes())) {
                     case EnvFile.Invalid(var line, var reason) -> {
                         boolean longFormReads = longForm.isEmpty()
-                                && context.reading() == Reading.OURS
+                                && context.reading() != Reading.PEER
                                 && EnvFileComparison.composeAccepts(found.bytes(), variables);
                         context.refuse(
                                 place.span(),
@@ -140,7 +140,7 @@ final class EnvironmentForm {
                         yield List.of();
                     }
                     case EnvFile.Parsed(var lines) -> {
-                        if (longForm.isEmpty() && context.reading() == Reading.OURS) {
+                        if (longForm.isEmpty() && context.reading() != Reading.PEER) {
                             new EnvFileComparison(path, place.span(), context).warn(lines, found.bytes(), variables);
                         }
                         yield entries(lines, place, context);

@@ -50,6 +50,6 @@ final class ForbiddenKeys {
 
     private static Optional<String> remedy(String key, Reading reading) {
         Optional<String> remedy = Optional.ofNullable(REMEDIES.get(key));
-        return reading == Reading.OURS ? remedy : remedy.or(() -> Optional.ofNullable(REMEDIES_OF_PEER.get(key)));
+        return reading != Reading.PEER ? remedy : remedy.or(() -> Optional.ofNullable(REMEDIES_OF_PEER.get(key)));
     }
 }

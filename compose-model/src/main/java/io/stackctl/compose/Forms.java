@@ -105,7 +105,7 @@ final class Forms {
     /** Wraps the form of a key that Docker silently drops. */
     static Form ours(Form form) {
         return (value, context) -> {
-            if (context.reading() == Reading.OURS) {
+            if (context.reading() != Reading.PEER) {
                 return form.apply(value, context);
             }
             context.warn(value.span(), Code.IGNORED_KEY, "this value is not supported here", "it is ignored");

@@ -30,7 +30,7 @@ final class HostsForm {
 
     /** Docker skips a key without a value, and renders a number with Go's {@code %s} mismatch syntax. */
     private static Optional<String> address(Yaml value, Context context) {
-        if (context.reading() == Reading.OURS) {
+        if (context.reading() != Reading.PEER) {
             return Optional.of(Forms.given(value));
         }
         return Forms.print(value).map(text -> switch (((Yaml.Scalar) value).value()) {

@@ -109,7 +109,7 @@ final class KeyEffects {
                 .flatMap(mount -> ValueReader.asMapping(mount).stream())
                 .flatMap(mount -> mount.entry("consistency").stream())
                 .forEach(entry -> warn(entry, Code.IGNORED_KEY, "it does not apply to Linux"));
-        if (reading == Reading.OURS
+        if (reading != Reading.PEER
                 && reader.has("network_mode")
                 && reader.has("ports")
                 && AccessBinder.bind(reader).networkMode().isPresent()) {
@@ -160,7 +160,7 @@ final class KeyEffects {
                             "the IPv6 address is derived from the IPv4 address; set `ipv4_address` instead"));
             attachment
                     .entry("ipv4_address")
-                    .filter(_ -> reading == Reading.OURS)
+                    .filter(_ -> reading != Reading.PEER)
                     .ifPresent(entry -> diagnostics.add(
                             Diagnostic.at(entry.key().span(), Code.NOW_HONOURED, "`ipv4_address` is honoured")
                                     .withLabel("docker stack ignores it")));

@@ -77,7 +77,7 @@ final class ObjectForms {
         if (!isExternal(volume)) {
             Yaml.Mapping own = mapping(value)
                     .get(DISPOSABLE)
-                    .filter(_ -> context.reading() == Reading.OURS)
+                    .filter(_ -> context.reading() != Reading.PEER)
                     .map(flag -> volume.with(DISPOSABLE, flag))
                     .orElse(volume);
             return clusterSpec(value, context)
@@ -143,7 +143,7 @@ final class ObjectForms {
     /** Normalizes sizes and segments in {@code x-cluster-spec}, the only volume extension that Docker interprets. */
     private static Optional<Yaml> clusterSpec(Yaml value, Context context) {
         Yaml.Mapping given = mapping(value);
-        if (context.reading() == Reading.OURS && given.entries().containsKey(CLUSTER_SPEC)) {
+        if (context.reading() != Reading.PEER && given.entries().containsKey(CLUSTER_SPEC)) {
             context.warn(
                     ValueReader.of(given).keySpan(CLUSTER_SPEC),
                     Code.IGNORED_KEY,

@@ -96,7 +96,7 @@ final class PortForms {
         }
         entries.add(entry("protocol", Yaml.Scalar.text(port.protocol(), place.span())));
         port.address().filter(address -> !address.equals("0.0.0.0")).ifPresent(address -> {
-            if (context.reading() == Reading.OURS) {
+            if (context.reading() != Reading.PEER) {
                 entries.add(entry(ADDRESS, Yaml.Scalar.text(address, place.span())));
             } else {
                 context.warn(

@@ -5,5 +5,8 @@ public enum Reading {
     /** stackctl's rules: report errors that the cluster would reject, and apply keys that Docker drops. */
     OURS,
     /** The rules of {@code docker stack}: values that it sends to the manager unchecked are not checked. */
-    PEER
+    PEER,
+
+    /** stackctl's rules, but with the meaning of {@code docker compose} where it differs from {@code docker stack}. */
+    PROJECT
 }

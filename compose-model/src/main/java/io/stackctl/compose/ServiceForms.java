@@ -207,7 +207,7 @@ final class ServiceForms {
 
     /** Docker's schema allows this key, but Docker drops it during conversion. */
     private static Optional<Yaml> score(Yaml value, Context context) {
-        if (context.reading() == Reading.OURS) {
+        if (context.reading() != Reading.PEER) {
             return Forms.number(value, context);
         }
         context.warn(value.span(), Code.IGNORED_KEY, "`oom_score_adj` is not passed to the container", "it is ignored");

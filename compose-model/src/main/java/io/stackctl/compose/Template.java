@@ -105,7 +105,7 @@ final class Template {
                 continue;
             }
             boolean unclosed = text.startsWith("{", dollar + 1) && !braces.anyAfter(dollar);
-            Optional<NestedVariable> nested = !unclosed && reading == Reading.OURS && depth < Limits.VARIABLE_DEPTH
+            Optional<NestedVariable> nested = !unclosed && reading != Reading.PEER && depth < Limits.VARIABLE_DEPTH
                     ? NestedVariable.at(text, dollar, braces)
                     : Optional.empty();
             if (nested.isPresent()) {
@@ -159,7 +159,7 @@ final class Template {
         }
         // Docker rejects this string. Compose keeps each dollar sign that does not start a variable, unless a brace
         // follows it.
-        if (reading == Reading.OURS && !brokenBraces) {
+        if (reading != Reading.PEER && !brokenBraces) {
             return new Replaced(withDollars(out, literal), uses, List.of());
         }
         return new Malformed(malformed.reversed().stream()

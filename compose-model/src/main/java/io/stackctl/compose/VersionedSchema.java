@@ -61,7 +61,7 @@ final class VersionedSchema {
         return Whole.SCHEMA;
     }
 
-    /** Returns the schema for a version. Schemas are built lazily and cached; there are at most 28. */
+    /** Returns the schema for a version. Schemas are built lazily and cached; there are at most 29. */
     static VersionedSchema of(ComposeVersion version, Reading reading) {
         return MADE.computeIfAbsent(new Key(version, reading), VersionedSchema::make);
     }

@@ -108,7 +108,7 @@ final class NetworkConverter {
 
     /** Returns the {@code network_mode} that replaces the stack's networks. Docker ignores this key. */
     private Optional<String> mode(Service service) {
-        return reading == Reading.OURS ? service.access().networkMode() : Optional.empty();
+        return reading != Reading.PEER ? service.access().networkMode() : Optional.empty();
     }
 
     private String name(String key) {

@@ -85,7 +85,7 @@ final class ServiceConverter {
     /** With {@code network_mode}, no ports are published: on the host network the container binds them itself. */
     private List<PortSpec> ports(Service service) {
         boolean ofNode =
-                reading == Reading.OURS && service.access().networkMode().isPresent();
+                reading != Reading.PEER && service.access().networkMode().isPresent();
         return ofNode ? List.of() : PortConverter.convert(service.ports());
     }
 

@@ -88,8 +88,8 @@ final class ServiceRequest {
                 placement,
                 "Constraints",
                 deploy.placement().constraints().stream().map(Located::value).toList());
-        JsonFields.keepIf(placement, "Platforms", reading == Reading.OURS);
-        if (reading == Reading.OURS) {
+        JsonFields.keepIf(placement, "Platforms", reading != Reading.PEER);
+        if (reading != Reading.PEER) {
             deploy.restartPolicy()
                     .flatMap(Deploy.RestartPolicy::condition)
                     .map(RestartConditions::canonical)

@@ -62,7 +62,7 @@ public final class StackConverter {
     private Converted convert() {
         NetworkConverter networks = new NetworkConverter(scope, file, reading);
         file.name().filter(name -> !name.value().equals(scope.stack())).ifPresent(this::otherName);
-        if (reading == Reading.OURS) {
+        if (reading != Reading.PEER) {
             ObjectNames names = new ObjectNames(scope, diagnostics);
             file.services().values().forEach(names::service);
             file.networks().values().forEach(names::network);
@@ -83,7 +83,7 @@ public final class StackConverter {
                 networks.external(),
                 external(file.secrets()),
                 external(file.configs()));
-        if (reading == Reading.OURS) {
+        if (reading != Reading.PEER) {
             LimitCheck.check(stack, file, diagnostics);
         }
         if (diagnostics.hasErrors()) {

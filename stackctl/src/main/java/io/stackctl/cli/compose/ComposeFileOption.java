@@ -1,6 +1,5 @@
 package io.stackctl.cli.compose;
 
-import io.stackctl.cli.command.CommandException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -31,13 +30,6 @@ final class ComposeFileOption {
 
     List<String> envFiles() {
         return envFiles;
-    }
-
-    List<String> given() throws CommandException {
-        if (files.isEmpty()) {
-            throw CommandException.error("specify a Compose file (with --compose-file)");
-        }
-        return files;
     }
 
     /** Returns the files as given, possibly none. */

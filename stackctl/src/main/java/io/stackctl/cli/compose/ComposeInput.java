@@ -5,6 +5,7 @@ import io.stackctl.cli.command.CommandException;
 import io.stackctl.compose.ComposeLoader;
 import io.stackctl.compose.Environment;
 import io.stackctl.compose.EnvironmentFiles;
+import io.stackctl.compose.ProjectFiles;
 import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Located;
@@ -32,29 +33,42 @@ final class ComposeInput {
     private static final String ANY_STACK = "s";
 
     private final CommandContext context;
-    private final ComposeFileOption option;
+    private final List<String> names;
     private final Environment environment;
     private final Diagnostics ofEnvironment;
     private final LocalFiles files;
     private final Reading reading;
     private final List<Diagnostic> notes = new ArrayList<>();
 
-    ComposeInput(CommandContext context, ComposeFileOption option) {
-        this(context, option, Reading.OURS);
-    }
-
     ComposeInput(CommandContext context, ComposeFileOption option, Reading reading) {
-        this.option = option;
+
         this.reading = reading;
         this.context = context;
         this.files = new LocalFiles(context.terminal().in());
         var process = Environment.of(withProfiles(context, option));
-        boolean withFiles = reading == Reading.OURS || !option.envFiles().isEmpty();
+        this.names = reading == Reading.PROJECT && !option.any()
+                ? ProjectFiles.find(
+                        EnvironmentFiles.read(List.of(), option.envFiles(), process, files)
+                                .environment(),
+                        files)
+                : option.files();
+        boolean withFiles = reading != Reading.PEER || !option.envFiles().isEmpty();
         var read = withFiles
-                ? EnvironmentFiles.read(option.files(), option.envFiles(), process, files)
+                ? EnvironmentFiles.read(names, option.envFiles(), process, files)
                 : new EnvironmentFiles.Read(process, Diagnostics.none());
         this.environment = read.environment();
         this.ofEnvironment = read.diagnostics();
+    }
+
+    /** Returns the compose files, as given or as found in the project. There is at least one. */
+    List<String> names() throws CommandException {
+        if (names.isEmpty()) {
+            throw CommandException.error(
+                    reading == Reading.PROJECT
+                            ? "no compose.yaml or docker-compose.yml in this directory or its parents; specify a file with --compose-file"
+                            : "specify a Compose file (with --compose-file)");
+        }
+        return names;
     }
 
     /** Appends the {@code --profile} values to COMPOSE_PROFILES. */
@@ -66,7 +80,7 @@ final class ComposeInput {
 
     /** Returns all diagnostics for deploying the files as the given stack, or else as the stack that the files name. */
     Diagnostics check(Optional<String> stack) throws CommandException {
-        var loaded = ComposeLoader.load(option.given(), environment, files, reading);
+        var loaded = ComposeLoader.load(names(), environment, files, reading);
         var found = ofEnvironment.and(loaded.diagnostics());
         return loaded.file()
                 .map(file -> StackConverter.convert(stack.orElseGet(() -> ownName(file)), file, files, reading)
@@ -81,13 +95,13 @@ final class ComposeInput {
 
     /** Returns the merged files as one tree, for {@code config}. */
     Yaml.Mapping forDisplay(boolean interpolate) throws CommandException {
-        var shown = ComposeLoader.loadForDisplay(option.given(), environment, files, interpolate, reading);
+        var shown = ComposeLoader.loadForDisplay(names(), environment, files, interpolate, reading);
         return sound(shown.tree(), ofEnvironment.and(shown.diagnostics()));
     }
 
     /** Returns the merged files as a deployable model. */
     ComposeFile forDeploy() throws CommandException {
-        var loaded = ComposeLoader.load(option.given(), environment, files, reading);
+        var loaded = ComposeLoader.load(names(), environment, files, reading);
         return sound(loaded.file(), ofEnvironment.and(loaded.diagnostics()));
     }
 

@@ -29,6 +29,9 @@ public final class ConfigCommand implements Callable<Integer> {
     @Mixin
     private final CompatOption reading = new CompatOption();
 
+    @Mixin
+    private final ProjectOption project = new ProjectOption();
+
     @Option(names = "--skip-interpolation", description = "Skip interpolation and output only merged config")
     private boolean skipInterpolation;
 
@@ -44,8 +47,8 @@ public final class ConfigCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         ClassPreloading.loadForFiles();
-        var file = new ComposeInput(context, compose, reading.chosen()).forDisplay(!skipInterpolation);
-        boolean replaced = !skipInterpolation && reading.chosen() == Reading.OURS;
+        var file = new ComposeInput(context, compose, project.chosen(reading)).forDisplay(!skipInterpolation);
+        boolean replaced = !skipInterpolation && reading.chosen() != Reading.PEER;
         context.print(replaced ? ConfigPrinter.printReplaced(file) : ConfigPrinter.print(file));
         return ExitCode.SUCCESS.number();
     }

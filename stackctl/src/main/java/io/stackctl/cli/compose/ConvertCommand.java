@@ -46,7 +46,7 @@ public final class ConvertCommand implements Callable<Integer> {
         var file = input.forDeploy();
         var converted = input.converted(stack, file);
         context.print(EngineRequests.print(converted, file, reading.chosen()));
-        if (reading.chosen() == Reading.OURS) {
+        if (reading.chosen() != Reading.PEER) {
             RequestOmissions.of(converted.stack().orElseThrow()).forEach(line -> context.tell("warning: " + line));
         }
         return ExitCode.SUCCESS.number();

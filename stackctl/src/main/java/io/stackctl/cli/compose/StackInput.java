@@ -23,6 +23,9 @@ public final class StackInput {
     @Mixin
     private final ComposeFileOption compose = new ComposeFileOption();
 
+    @Mixin
+    private final ProjectOption project = new ProjectOption();
+
     @Option(names = "--prune", description = "Prune services that are no longer referenced")
     private boolean prune;
 
@@ -53,7 +56,7 @@ public final class StackInput {
             throws CommandException, InterruptedException {
         StackNames.check(stack);
         var resolve = resolveImage();
-        var files = new ComposeInput(context, compose);
+        var files = new ComposeInput(context, compose, project.chosen());
         var file = files.forDeploy();
         file.services().forEach((name, service) -> places.put(name, DiagnosticAnnotations.place(service.span())));
         var converted = files.converted(stack, file);
@@ -68,7 +71,7 @@ public final class StackInput {
                 allowPending,
                 author(context),
                 message,
-                GitRevision.of(Path.of(compose.given().getFirst())),
+                GitRevision.of(Path.of(files.names().getFirst())),
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
                 conduct);
     }

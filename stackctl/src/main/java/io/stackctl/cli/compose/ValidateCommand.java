@@ -41,6 +41,9 @@ public final class ValidateCommand implements Callable<Integer> {
     @Mixin
     private final CompatOption reading = new CompatOption();
 
+    @Mixin
+    private final ProjectOption project = new ProjectOption();
+
     @Option(names = "--strict", description = "Treat warnings as errors")
     private boolean strict;
 
@@ -60,7 +63,7 @@ public final class ValidateCommand implements Callable<Integer> {
             StackNames.check(stack);
         }
         Optional<String> name = Optional.of(stack).filter(given -> !given.isEmpty());
-        Diagnostics found = new ComposeInput(context, compose, reading.chosen()).check(name);
+        Diagnostics found = new ComposeInput(context, compose, project.chosen(reading)).check(name);
         DiagnosticAnnotations.tell(context, found);
         switch (output) {
             case "text" -> {

@@ -1,0 +1,61 @@
+package io.stackctl.compose;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds the compose files of a project when the command line names none, as {@code docker compose} does. */
+public final class ProjectFiles {
+    /** The standard file names, in order of preference. */
+    private static final List<String> MAIN =
+            List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
+
+    private static final List<String> OVERRIDES = List.of(
+            "compose.override.yml",
+            "compose.override.yaml",
+            "docker-compose.override.yml",
+            "docker-compose.override.yaml");
+
+    private ProjectFiles() {}
+
+    /**
+     * Returns the files that {@code COMPOSE_FILE} lists. Without that variable, returns the standard file and its
+     * override file in the nearest directory that has one, starting at the working directory.
+     *
+     * @param environment the variables of the process and of the working directory's {@code .env}
+     * @return empty if there is no project
+     */
+    public static List<String> find(Environment environment, Files files) {
+        Optional<String> listed = environment.get("COMPOSE_FILE").filter(list -> !list.isEmpty());
+        if (listed.isPresent()) {
+            String separator = environment
+                    .get("COMPOSE_PATH_SEPARATOR")
+                    .filter(text -> !text.isEmpty())
+                    .orElse(":");
+            return List.of(listed.get().split(Pattern.quote(separator), -1));
+        }
+        String directory = files.workingDirectory();
+        for (String prefix = ""; ; prefix += "../") {
+            List<String> found = new ArrayList<>();
+            first(MAIN, prefix, files).ifPresent(found::add);
+            if (!found.isEmpty()) {
+                first(OVERRIDES, prefix, files).ifPresent(found::add);
+                return List.copyOf(found);
+            }
+            String parent = PathNames.parent(directory);
+            if (parent.equals(directory)) {
+                return List.of();
+            }
+            directory = parent;
+        }
+    }
+
+    private static Optional<String> first(List<String> names, String prefix, Files files) {
+        return names.stream()
+                .map(name -> prefix + name)
+                .filter(name ->
+                        files.read(PathNames.resolve(files.workingDirectory(), name)) instanceof Files.Content.Found)
+                .findFirst();
+    }
+}

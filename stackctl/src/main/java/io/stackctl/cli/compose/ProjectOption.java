@@ -1,0 +1,26 @@
+package io.stackctl.cli.compose;
+
+import io.stackctl.cli.command.CommandException;
+import io.stackctl.compose.Reading;
+import picocli.CommandLine.Option;
+
+/** The {@code --project} option, which gives compose files the meaning that they have for {@code docker compose}. */
+final class ProjectOption {
+    @Option(
+            names = "--project",
+            description = "Read the files as docker compose does, and deploy the project's images and bound files "
+                    + "with it; without -c, use compose.yaml and its override file")
+    private boolean project;
+
+    Reading chosen() {
+        return project ? Reading.PROJECT : Reading.OURS;
+    }
+
+    /** For commands that also have {@code --compat}. */
+    Reading chosen(CompatOption compat) throws CommandException {
+        if (project && compat.chosen() == Reading.PEER) {
+            throw CommandException.error("--project and --compat cannot be used together");
+        }
+        return project ? Reading.PROJECT : compat.chosen();
+    }
+}
