@@ -13,6 +13,7 @@ module io.stackctl.reconciler {
     exports io.stackctl.cluster;
     exports io.stackctl.release;
     exports io.stackctl.plan;
+    exports io.stackctl.policy;
     exports io.stackctl.schedule;
     exports io.stackctl.volume;
     exports io.stackctl.reconcile;

@@ -1,0 +1,134 @@
+package io.stackctl.policy;
+
+import io.stackctl.policy.Permission.Kind;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.NodeAccess;
+import io.stackctl.spec.Privileges;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the settings of a spec that reach beyond its container into the host. Every list here names what is safe, so unknown values are refused. */
+final class HostAccess {
+    /** Starts a placeholder. The agent expands it after this check, so it can stand for any text. */
+    static final String PLACEHOLDER = "{{";
+
+    private static final List<String> OWN_NAMESPACES = List.of("", "private", "shareable", "none");
+    private static final List<String> SECURITY_OPTIONS =
+            List.of("no-new-privileges", "no-new-privileges:true", "no-new-privileges=true");
+    /** The engine runs the other drivers as root, with sockets and files that their options name. */
+    private static final List<String> LOG_DRIVERS = List.of("", "json-file", "local", "journald", "none");
+
+    private static final List<String> FILE_SYSTEMS = List.of("tmpfs", "nfs", "nfs4", "cifs");
+    /** With these mount options, the kernel ignores the file system type and treats the device as a host path. */
+    private static final List<String> BINDING = List.of("bind", "rbind", "move", "remount");
+
+    private static final List<String> NETWORK_DRIVERS = List.of("", "overlay", "bridge");
+    private static final List<String> NETWORK_OPTIONS = List.of("encrypted", "com.docker.network.driver.mtu");
+
+    private final String service;
+    private final List<Violation> found = new ArrayList<>();
+
+    private HostAccess(String service) {
+        this.service = service;
+    }
+
+    static List<Violation> of(ServiceSpec spec) {
+        var access = new HostAccess(spec.name());
+        var container = spec.container();
+        access.check(container.privileges());
+        access.check(container.access());
+        container.mounts().forEach(access::check);
+        container
+                .logDriver()
+                .filter(driver -> !LOG_DRIVERS.contains(driver.name()))
+                .ifPresent(driver -> access.add("logging", driver.name(), Kind.LOG_DRIVER, driver.name()));
+        return access.found;
+    }
+
+    static List<Violation> of(NetworkSpec spec) {
+        var found = new ArrayList<Violation>();
+        if (!NETWORK_DRIVERS.contains(spec.driver())) {
+            found.add(new Violation(
+                    "networks", spec.name(), "driver", "", new Permission(Kind.NETWORK_DRIVER, spec.driver())));
+        }
+        spec.driverOptions().forEach((option, value) -> {
+            if (!NETWORK_OPTIONS.contains(option)) {
+                found.add(new Violation(
+                        "networks",
+                        spec.name(),
+                        "driver_opts",
+                        option,
+                        new Permission(Kind.NETWORK_OPTION, option + "=" + value)));
+            }
+        });
+        return found;
+    }
+
+    private void check(Privileges privileges) {
+        if (privileges.privileged()) {
+            add("privileged", "", Kind.PRIVILEGED, "");
+        }
+        for (var name : privileges.capabilitiesAdded()) {
+            var capability = Permission.capability(name).value();
+            add("cap_add", capability, Kind.CAPABILITY, capability);
+        }
+        privileges.securityOptions().stream()
+                .filter(option -> !SECURITY_OPTIONS.contains(option))
+                .forEach(option -> add("security_opt", option, Kind.SECURITY_OPT, option));
+    }
+
+    private void check(NodeAccess access) {
+        access.devices().forEach(device -> add("devices", device.source(), Kind.DEVICE, device.source()));
+        access.deviceRules().forEach(rule -> add("device_cgroup_rules", rule, Kind.DEVICE_RULE, rule));
+        access.cgroupParent().ifPresent(parent -> add("cgroup_parent", "", Kind.CGROUP_PARENT, parent));
+        access.runtime().ifPresent(runtime -> add("runtime", "", Kind.RUNTIME, runtime));
+        var namespaces = access.namespaces();
+        namespace("pid", "pid", namespaces.process());
+        namespace("ipc", "ipc", namespaces.ipc());
+        namespace("userns_mode", "user", namespaces.user());
+        namespace("cgroup", "cgroup", namespaces.cgroup());
+        namespace("uts", "uts", namespaces.uts());
+    }
+
+    private void namespace(String key, String namespace, Optional<String> mode) {
+        mode.filter(value -> !OWN_NAMESPACES.contains(value))
+                .ifPresent(value -> add(key, "", Kind.NAMESPACE, namespace + ":" + value));
+    }
+
+    private void check(MountSpec mount) {
+        switch (mount) {
+            case MountSpec.Bind bind -> hostPath(mount, bind.source());
+            case MountSpec.NamedPipe pipe -> hostPath(mount, pipe.source());
+            case MountSpec.Volume volume -> check(volume, volume.maker());
+            case MountSpec.Tmpfs _ -> {}
+        }
+    }
+
+    private void check(MountSpec.Volume volume, MountSpec.Driver driver) {
+        if (!driver.name().equals(MountSpec.LOCAL)) {
+            add("volumes", volume.target(), Kind.VOLUME_DRIVER, driver.name());
+            return;
+        }
+        var options = driver.options().getOrDefault("o", "");
+        var type = driver.options().getOrDefault("type", "");
+        var device = driver.options().getOrDefault("device", "");
+        if (options.contains(PLACEHOLDER)
+                || Arrays.stream(options.split(",", -1)).map(String::strip).anyMatch(BINDING::contains)) {
+            hostPath(volume, device);
+        } else if (!FILE_SYSTEMS.contains(type) && !(type.isEmpty() && device.isEmpty())) {
+            add("volumes", volume.target(), Kind.VOLUME_TYPE, type.isEmpty() ? "none" : type);
+        }
+    }
+
+    private void hostPath(MountSpec mount, String path) {
+        add("volumes", mount.target(), Kind.BIND, mount.readOnly() ? path + Permission.READ_ONLY : path);
+    }
+
+    private void add(String key, String item, Kind kind, String value) {
+        found.add(Violation.ofService(service, key, item, kind, value));
+    }
+}

@@ -1,0 +1,113 @@
+package io.stackctl.policy;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.policy.Permission.Kind;
+import io.stackctl.spec.FileReference;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.Namespace;
+import io.stackctl.spec.RunOnce;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the objects that a spec uses and that belong to none of the caller's stacks. It sees final names, so {@code name:} and {@code external} hide nothing. */
+final class OutsideObjects {
+    /** The engine resolves an ID, or a prefix of one, to any image on the node. */
+    private static final Pattern IMAGE_ID = Pattern.compile("sha256:[0-9a-f]+|[0-9a-f]{4,64}");
+    /** Labels by which tools and agents recognize the containers of tasks. */
+    private static final List<String> RESERVED_LABELS = List.of("com.docker.swarm.");
+
+    private final Ownership ownership;
+    private final ClusterState state;
+    private final ServiceSpec spec;
+    private final List<Violation> found = new ArrayList<>();
+
+    private OutsideObjects(Ownership ownership, ServiceSpec spec) {
+        this.ownership = ownership;
+        this.state = ownership.state();
+        this.spec = spec;
+    }
+
+    static List<Violation> of(Ownership ownership, ServiceSpec spec) {
+        var objects = new OutsideObjects(ownership, spec);
+        spec.networks().forEach(attachment -> objects.network(attachment.network()));
+        spec.container().mounts().forEach(objects::volume);
+        spec.container().secrets().forEach(objects::secret);
+        spec.container().configs().forEach(objects::config);
+        objects.image(spec.container().image());
+        objects.labels("deploy", spec.labels());
+        objects.labels("labels", spec.container().labels());
+        RunOnce.source(spec).ifPresent(objects::source);
+        return objects.found;
+    }
+
+    private void network(String name) {
+        if (name.equals("host")) {
+            add("networks", name, Kind.NAMESPACE, "network:host");
+        } else if (!name.equals("none")
+                && !allOwned(
+                        state.networks()
+                                .values()
+                                .filter(network -> network.name().equals(name) && !network.removing()),
+                        ownership::owns)) {
+            add("networks", name, Kind.NETWORK, name);
+        }
+    }
+
+    private void volume(MountSpec mount) {
+        if (mount instanceof MountSpec.Volume volume) {
+            volume.name()
+                    .filter(name -> !ownership.ownsVolume(name))
+                    .ifPresent(name -> add("volumes", volume.target(), Kind.VOLUME, name));
+        }
+    }
+
+    private void secret(FileReference file) {
+        if (!allOwned(state.secrets().values().filter(secret -> secret.name().equals(file.name())), ownership::owns)) {
+            add("secrets", file.name(), Kind.SECRET, file.name());
+        }
+    }
+
+    private void config(FileReference file) {
+        if (!allOwned(state.configs().values().filter(config -> config.name().equals(file.name())), ownership::owns)) {
+            add("configs", file.name(), Kind.CONFIG, file.name());
+        }
+    }
+
+    private void image(String image) {
+        if (IMAGE_ID.matcher(image).matches()) {
+            add("image", "", Kind.IMAGE, image);
+        }
+    }
+
+    private void labels(String key, Map<String, String> labels) {
+        labels.forEach((label, value) -> {
+            if (label.equals(Namespace.LABEL)
+                    ? !ownership.permitted().test(value)
+                    : RESERVED_LABELS.stream().anyMatch(label::startsWith)) {
+                add(key, label, Kind.LABEL, label + "=" + value);
+            }
+        });
+    }
+
+    /** A one-off service receives the registry credentials of the service that it names as its source. */
+    private void source(String name) {
+        if (state.services().values().anyMatch(service -> service.name().equals(name) && !ownership.owns(service))) {
+            add("deploy", RunOnce.SOURCE_LABEL, Kind.SERVICE, name);
+        }
+    }
+
+    /** False if there is no such object, because the engine may know one of that name. */
+    private static <T> boolean allOwned(Stream<T> named, Predicate<T> owned) {
+        var all = named.toList();
+        return !all.isEmpty() && all.stream().allMatch(owned);
+    }
+
+    private void add(String key, String item, Kind kind, String value) {
+        found.add(Violation.ofService(spec.name(), key, item, kind, value));
+    }
+}

@@ -1,0 +1,98 @@
+package io.stackctl.policy;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * One thing that the {@code deploy} role may use only if an admin allows it. Its text is the argument of {@code --allow}.
+ *
+ * @param value compared exactly; empty only for {@link Kind#PRIVILEGED}
+ */
+public record Permission(Kind kind, String value) {
+    /** Ends the value of a bind mount that is read-only. */
+    static final String READ_ONLY = ":ro";
+
+    /** What a permission covers. */
+    public enum Kind {
+        PRIVILEGED("privileged mode"),
+        CAPABILITY("the capability"),
+        DEVICE("the host device"),
+        DEVICE_RULE("the device cgroup rule"),
+        NAMESPACE("the shared namespace"),
+        SECURITY_OPT("the security option"),
+        CGROUP_PARENT("the parent cgroup"),
+        RUNTIME("the runtime"),
+        LOG_DRIVER("the logging driver"),
+        BIND("the host path"),
+        VOLUME_DRIVER("the volume driver"),
+        VOLUME_TYPE("a volume with the file system type"),
+        NETWORK_DRIVER("the network driver"),
+        NETWORK_OPTION("the network driver option"),
+        NETWORK("the outside network"),
+        VOLUME("the outside volume"),
+        SECRET("the outside secret"),
+        CONFIG("the outside config"),
+        IMAGE("the outside image"),
+        SERVICE("the outside service"),
+        LABEL("the reserved label");
+
+        private final String description;
+
+        Kind(String description) {
+            this.description = description;
+        }
+
+        /** As in {@code security-opt}. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Parses {@code KIND=VALUE} or {@code privileged}. Returns empty for any other text. */
+    public static Optional<Permission> parse(String text) {
+        int separator = text.indexOf('=');
+        var name = separator < 0 ? text : text.substring(0, separator);
+        var value = separator < 0 ? "" : text.substring(separator + 1);
+        return Arrays.stream(Kind.values())
+                .filter(kind ->
+                        kind.text().equals(name) && (kind == Kind.PRIVILEGED ? separator < 0 : !value.isEmpty()))
+                .findFirst()
+                .map(kind -> kind == Kind.CAPABILITY ? capability(value) : new Permission(kind, value));
+    }
+
+    /** Explains the first text that is not a permission. */
+    public static Optional<String> problem(Collection<String> texts) {
+        var kinds = Arrays.stream(Kind.values())
+                .filter(kind -> kind != Kind.PRIVILEGED)
+                .map(Kind::text)
+                .collect(Collectors.joining(", "));
+        return texts.stream()
+                .filter(text -> parse(text).isEmpty())
+                .findFirst()
+                .map(text -> "invalid --allow \"" + text
+                        + "\": expected privileged or KIND=VALUE, where KIND is one of " + kinds);
+    }
+
+    /** Accepts every spelling that the engine does. */
+    static Permission capability(String name) {
+        var upper = name.toUpperCase(Locale.ROOT);
+        return new Permission(Kind.CAPABILITY, upper.startsWith("CAP_") ? upper.substring("CAP_".length()) : upper);
+    }
+
+    /** Whether an admin who allowed this has also allowed the other. A writable host path includes its read-only use. */
+    boolean covers(Permission other) {
+        return equals(other) || (kind == Kind.BIND && other.equals(new Permission(kind, value + READ_ONLY)));
+    }
+
+    public String text() {
+        return kind == Kind.PRIVILEGED ? kind.text() : kind.text() + "=" + value;
+    }
+
+    /** As in {@code the capability NET_ADMIN}. */
+    String description() {
+        return value.isEmpty() ? kind.description : kind.description + " " + value;
+    }
+}

@@ -1,0 +1,31 @@
+package io.stackctl.policy;
+
+import java.util.regex.Pattern;
+
+/**
+ * A setting that needs a permission.
+ *
+ * @param section the top-level compose key of the object: {@link #SERVICES}, {@code networks}, {@code secrets} or {@code configs}
+ * @param name the object's name in the cluster
+ * @param key the compose key of the setting within the object; empty for the object itself
+ * @param item identifies the entry if the key has several, such as a mount's target; otherwise empty
+ */
+public record Violation(String section, String name, String key, String item, Permission needs) {
+    public static final String SERVICES = "services";
+    private static final Pattern SHELL_WORD = Pattern.compile("[\\w=:/.,@+-]+");
+
+    static Violation ofService(String service, String key, String item, Permission.Kind kind, String value) {
+        return new Violation(SERVICES, service, key, item, new Permission(kind, value));
+    }
+
+    /** What is refused, as in {@code service shop_web uses privileged mode}. */
+    public String problem() {
+        return section.substring(0, section.length() - 1) + " " + name + " uses " + needs.description();
+    }
+
+    public String remedy() {
+        var text = needs.text();
+        return "an admin can permit it with --allow "
+                + (SHELL_WORD.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'");
+    }
+}
