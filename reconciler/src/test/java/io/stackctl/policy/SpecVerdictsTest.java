@@ -8,6 +8,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -53,7 +54,7 @@ class SpecVerdictsTest {
                         .toList());
     }
 
-    private static void collect(Type type, TreeSet<String> fields) {
+    private static void collect(Type type, Set<String> fields) {
         if (type instanceof ParameterizedType generic) {
             collect(generic.getRawType(), fields);
             for (var argument : generic.getActualTypeArguments()) {
