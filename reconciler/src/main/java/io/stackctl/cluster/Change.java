@@ -51,6 +51,10 @@ public sealed interface Change {
 
     record RemoveQuarantine(Workload workload) implements Change {}
 
+    record PutImage(StoredImage image) implements Change {}
+
+    record RemoveImage(String key) implements Change {}
+
     record PutVolume(LocalVolume volume) implements Change {}
 
     record RemoveVolume(String name) implements Change {}

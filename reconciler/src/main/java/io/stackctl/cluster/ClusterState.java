@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param trust empty before the first transaction
  * @param quarantines what the leader has quarantined, so that every manager can report it
  * @param volumes where node-local volumes are, by name
+ * @param images the images that clients have uploaded, by {@link StoredImage#key}
  */
 public record ClusterState(
         Revision revision,
@@ -32,9 +33,10 @@ public record ClusterState(
         Answers requests,
         Optional<Trust> trust,
         Table<Workload, Quarantine> quarantines,
-        Table<String, LocalVolume> volumes) {
+        Table<String, LocalVolume> volumes,
+        Table<String, StoredImage> images) {
 
-    /** A state without quarantines and volumes. */
+    /** A state without quarantines, volumes and images. */
     public ClusterState(
             Revision revision,
             Instant at,
@@ -65,6 +67,7 @@ public record ClusterState(
                 logins,
                 requests,
                 trust,
+                Table.empty(),
                 Table.empty(),
                 Table.empty());
     }
@@ -142,6 +145,8 @@ public record ClusterState(
             case Change.RemoveQuarantine(var workload) -> quarantines(quarantines.without(workload));
             case Change.PutVolume(var volume) -> volumes(volumes.with(volume.name(), volume));
             case Change.RemoveVolume(var name) -> volumes(volumes.without(name));
+            case Change.PutImage(var image) -> copy(copy -> copy.images = images.with(image.key(), image));
+            case Change.RemoveImage(var key) -> copy(copy -> copy.images = images.without(key));
             case Change.NoteUse _ -> this;
         };
     }
@@ -164,6 +169,7 @@ public record ClusterState(
                         tasks.values().map(Change.PutTask::new),
                         quarantines.values().map(Change.PutQuarantine::new),
                         volumes.values().map(Change.PutVolume::new),
+                        images.values().map(Change.PutImage::new),
                         requests.keys()
                                 .map(key -> new Change.PutAnswer(
                                         key, requests.get(key).orElseThrow())))
@@ -278,6 +284,7 @@ public record ClusterState(
         Optional<Trust> trust = trust();
         Table<Workload, Quarantine> quarantines = quarantines();
         Table<String, LocalVolume> volumes = volumes();
+        Table<String, StoredImage> images = images();
 
         ClusterState build() {
             return new ClusterState(
@@ -296,7 +303,8 @@ public record ClusterState(
                     requests,
                     trust,
                     quarantines,
-                    volumes);
+                    volumes,
+                    images);
         }
     }
 }

@@ -87,6 +87,8 @@ public final class ClusterEvents {
                     Change.RemoveLogins _,
                     Change.PutVolume _,
                     Change.RemoveVolume _,
+                    Change.PutImage _,
+                    Change.RemoveImage _,
                     Change.PutAnswer _,
                     Change.RemoveAnswers _ -> {
                 // These changes are covered by other events or are of no interest to users.

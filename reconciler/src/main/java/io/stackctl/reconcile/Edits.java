@@ -93,6 +93,8 @@ final class Edits {
                     Change.PutAnswer _,
                     Change.PutQuarantine _,
                     Change.RemoveQuarantine _,
+                    Change.PutImage _,
+                    Change.RemoveImage _,
                     Change.NoteUse _ ->
                 throw new IllegalArgumentException("the reconciler must not make this change: " + change);
         }

@@ -134,6 +134,8 @@ public record Pictures(
                         Change.RemoveQuarantine _,
                         Change.PutVolume _,
                         Change.RemoveVolume _,
+                        Change.PutImage _,
+                        Change.RemoveImage _,
                         Change.RemoveAnswers _,
                         Change.NoteUse _ -> {}
             }

@@ -71,6 +71,8 @@ public final class ChangeCodec {
                 message.setRemoveQuarantine(QuarantineCodec.toMessage(workload));
             case Change.PutVolume(var volume) -> message.setPutVolume(VolumeCodec.toMessage(volume));
             case Change.RemoveVolume(var name) -> message.setRemoveVolume(name);
+            case Change.PutImage(var image) -> message.setPutImage(ImageCodec.toMessage(image));
+            case Change.RemoveImage(var key) -> message.setRemoveImage(key);
             case Change.RemoveAnswers(var through) -> message.setRemoveAnswers(through.value());
             case Change.NoteUse(var task, var use, var user) ->
                 message.setNoteUse(NoteUseMessage.newBuilder()
@@ -118,6 +120,8 @@ public final class ChangeCodec {
             case REMOVE_QUARANTINE -> new Change.RemoveQuarantine(QuarantineCodec.read(message.getRemoveQuarantine()));
             case PUT_VOLUME -> new Change.PutVolume(VolumeCodec.read(message.getPutVolume()));
             case REMOVE_VOLUME -> new Change.RemoveVolume(message.getRemoveVolume());
+            case PUT_IMAGE -> new Change.PutImage(ImageCodec.read(message.getPutImage()));
+            case REMOVE_IMAGE -> new Change.RemoveImage(message.getRemoveImage());
             case REMOVE_ANSWERS -> new Change.RemoveAnswers(new Revision(message.getRemoveAnswers()));
             case NOTE_USE ->
                 new Change.NoteUse(

@@ -1,0 +1,69 @@
+package io.stackctl.cluster;
+
+import io.stackctl.spec.Platform;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An image that a client uploaded. Its content is on the managers' disks, outside the Raft log.
+ *
+ * @param stack the name of the stack that may use it; empty if every stack may
+ * @param name the name that the user gave it, with a tag
+ * @param reference how specs name it; see {@link io.stackctl.spec.StoredReference}
+ * @param tagged whether a deploy resolves {@code name} to this image, which keeps it until it is removed or replaced
+ * @param heldUntil how long it is kept for the deploy that follows its upload; empty once a spec has used it
+ */
+public record StoredImage(
+        String stack,
+        String name,
+        String reference,
+        List<Variant> variants,
+        boolean tagged,
+        Instant pushedAt,
+        Optional<Instant> heldUntil) {
+
+    /** A config or an uncompressed layer. {@code digest} is its SHA-256 in hexadecimal. */
+    public record Blob(String digest, long size) {}
+
+    /** The image for one platform, with its layers from the bottom up. */
+    public record Variant(Platform platform, Blob config, List<Blob> layers) {
+        public Variant {
+            layers = List.copyOf(layers);
+        }
+
+        public Stream<Blob> blobs() {
+            return Stream.concat(Stream.of(config), layers.stream());
+        }
+    }
+
+    public StoredImage {
+        variants = List.copyOf(variants);
+    }
+
+    public static String key(String stack, String reference) {
+        return stack + " " + reference;
+    }
+
+    /** Its key in {@link ClusterState#images}. */
+    public String key() {
+        return key(stack, reference);
+    }
+
+    public List<Blob> blobs() {
+        return variants.stream().flatMap(Variant::blobs).distinct().toList();
+    }
+
+    public List<Platform> platforms() {
+        return variants.stream().map(Variant::platform).toList();
+    }
+
+    public StoredImage withTag(boolean present) {
+        return new StoredImage(stack, name, reference, variants, present, pushedAt, heldUntil);
+    }
+
+    public StoredImage withoutHold() {
+        return new StoredImage(stack, name, reference, variants, tagged, pushedAt, Optional.empty());
+    }
+}

@@ -1,0 +1,170 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StoredImage;
+import io.stackctl.spec.Platform;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StoredReference;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Decides which stored images a stack may use, and how long they are kept. */
+public final class ImageCatalog {
+    /** The stack of an image that every stack may use. */
+    public static final String SHARED = "";
+
+    private static final String STACK_LABEL = "com.docker.stack.namespace";
+
+    private ImageCatalog() {}
+
+    /** Returns the stack's own image with this reference, or else the shared image. */
+    public static Optional<StoredImage> find(ClusterState state, String stack, String reference) {
+        return state.images()
+                .get(StoredImage.key(stack, reference))
+                .or(() -> state.images().get(StoredImage.key(SHARED, reference)));
+    }
+
+    /** Returns the image with this reference, whichever stack it belongs to. */
+    public static Optional<StoredImage> any(ClusterState state, String reference) {
+        return state.images()
+                .values()
+                .filter(image -> image.reference().equals(reference))
+                .findFirst();
+    }
+
+    /** Pins a service to the stored image that it names. Returns empty if its image is not a stored image. */
+    public static Optional<ServiceSpec> resolve(ClusterState state, String stack, ServiceSpec service) {
+        var wanted = service.container().image();
+        if (wanted.startsWith(StoredReference.PREFIX)) {
+            // A preview may name an image that is not uploaded yet.
+            return Optional.of(find(state, stack, wanted)
+                    .map(image -> pinned(service, wanted, image.platforms()))
+                    .orElse(service));
+        }
+        if (state.images().isEmpty()) {
+            return Optional.empty();
+        }
+        var name = StoredReference.normalize(wanted);
+        return tagged(state, stack, name)
+                .or(() -> tagged(state, SHARED, name))
+                .map(image -> pinned(service, image.reference(), image.platforms()));
+    }
+
+    /** Like {@link #resolve(ClusterState, String, ServiceSpec)}, for a service that is submitted without its stack. */
+    public static Optional<ServiceSpec> resolve(ClusterState state, ServiceSpec service) {
+        return resolve(state, service.labels().getOrDefault(STACK_LABEL, SHARED), service);
+    }
+
+    public static ServiceSpec pinned(ServiceSpec service, String reference, List<Platform> platforms) {
+        return service.withContainer(service.container().withImage(reference))
+                .withPlacement(service.placement().withImagePlatforms(platforms));
+    }
+
+    private static Optional<StoredImage> tagged(ClusterState state, String stack, String name) {
+        return state.images()
+                .values()
+                .filter(image -> image.tagged()
+                        && image.stack().equals(stack)
+                        && image.name().equals(name))
+                .findFirst();
+    }
+
+    /** Returns why the changes are refused if a new spec names a stored image that is missing or belongs to another stack. */
+    public static Optional<String> refusal(ClusterState before, List<Change> changes) {
+        var specs = new ArrayList<Change.PutSpec>();
+        for (var change : changes) {
+            if (change instanceof Change.PutSpec put
+                    && put.spec().container().image().startsWith(StoredReference.PREFIX)) {
+                specs.add(put);
+            }
+        }
+        if (specs.isEmpty()) {
+            return Optional.empty();
+        }
+        var after = before.with(changes);
+        return specs.stream()
+                .filter(put -> !available(after, put.key(), put.spec()))
+                .findFirst()
+                .map(put -> ("image %s of service %s is not stored in the cluster, or belongs to another stack;"
+                                + " upload it with stackctl image push or stackctl deploy --build")
+                        .formatted(put.spec().container().image(), put.spec().name()));
+    }
+
+    private static boolean available(ClusterState state, SpecKey key, ServiceSpec spec) {
+        var reference = spec.container().image();
+        return owner(state, key)
+                .or(() -> Optional.ofNullable(spec.labels().get(STACK_LABEL)))
+                .map(stack -> find(state, stack, reference))
+                .orElseGet(() -> any(state, reference))
+                .isPresent();
+    }
+
+    /** A spec that waits for pre-deploy commands may have no service yet. */
+    private static Optional<String> owner(ClusterState state, SpecKey key) {
+        return state.services()
+                .get(key.service())
+                .flatMap(Service::stack)
+                .flatMap(state.stacks()::get)
+                .or(() -> state.stacks()
+                        .values()
+                        .filter(stack -> stack.revisions().stream()
+                                .anyMatch(revision -> revision.services().containsValue(key)))
+                        .findFirst())
+                .map(Stack::name);
+    }
+
+    /** Returns, by reference, the names of the services whose current or retained specs use a stored image. */
+    public static SortedMap<String, SortedSet<String>> users(ClusterState state) {
+        var users = new TreeMap<String, SortedSet<String>>();
+        for (var spec : state.specs()) {
+            if (spec.container().image().startsWith(StoredReference.PREFIX)) {
+                users.computeIfAbsent(spec.container().image(), _ -> new TreeSet<>())
+                        .add(spec.name());
+            }
+        }
+        return users;
+    }
+
+    /** Adds an image. A tagged image takes the tag from its predecessor, and an untagged upload leaves tags as they are. */
+    public static List<Change> add(ClusterState state, StoredImage image) {
+        var changes = new ArrayList<Change>();
+        if (image.tagged()) {
+            tagged(state, image.stack(), image.name())
+                    .filter(old -> !old.key().equals(image.key()))
+                    .ifPresent(old -> changes.add(new Change.PutImage(old.withTag(false))));
+        }
+        var known = state.images().get(image.key()).filter(old -> old.tagged() && !image.tagged());
+        changes.add(new Change.PutImage(known.orElse(image)));
+        return changes;
+    }
+
+    /** Removes the images that have no tag, no user and no hold, and ends the hold of those that have a user. */
+    public static List<Change> collect(ClusterState state, Instant now) {
+        if (state.images().isEmpty()) {
+            return List.of();
+        }
+        var users = users(state);
+        var changes = new ArrayList<Change>();
+        for (var image : state.images()) {
+            if (users.containsKey(image.reference())) {
+                if (image.heldUntil().isPresent()) {
+                    changes.add(new Change.PutImage(image.withoutHold()));
+                }
+            } else if (!image.tagged()
+                    && image.heldUntil().filter(now::isBefore).isEmpty()) {
+                changes.add(new Change.RemoveImage(image.key()));
+            }
+        }
+        return changes;
+    }
+}

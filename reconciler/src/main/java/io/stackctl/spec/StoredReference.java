@@ -1,0 +1,70 @@
+package io.stackctl.spec;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * How a spec names an image that the managers store: {@code stackctl.internal/REPOSITORY:TAG@sha256:ID}. It is a valid
+ * pinned image reference, so older clients display it correctly.
+ *
+ * @param id the hexadecimal digest of the image's config; for several platforms, the digest of their sorted config digests
+ */
+public record StoredReference(String repository, String tag, String id) {
+    /** The top-level domain is reserved for private use, so no public registry has this name. */
+    public static final String PREFIX = "stackctl.internal/";
+
+    /** Engines accept 255 characters, including the prefix. */
+    private static final int NAME_LENGTH = 230;
+
+    private static final String PART = "[a-z0-9]++(?:(?:\\.|__?+|-++)[a-z0-9]++)*+";
+    private static final String NAME = "(" + PART + "(?:/" + PART + ")*+):(\\w[\\w.-]{0,127})";
+    private static final Pattern REFERENCE = Pattern.compile(Pattern.quote(PREFIX) + NAME + "@sha256:([0-9a-f]{64})");
+
+    /** Returns empty for any other image. */
+    public static Optional<StoredReference> parse(String image) {
+        if (!image.startsWith(PREFIX)) {
+            return Optional.empty();
+        }
+        var match = REFERENCE.matcher(image);
+        return match.matches() && match.group(1).length() <= NAME_LENGTH
+                ? Optional.of(new StoredReference(match.group(1), match.group(2), match.group(3)))
+                : Optional.empty();
+    }
+
+    /** Returns the reference for an image name such as {@code web:1}; empty if the name or ID is invalid. */
+    public static Optional<StoredReference> of(String name, String id) {
+        var full = normalize(name);
+        int slash = full.indexOf('/');
+        if (slash > 0 && !ImageRegistry.of(full).equals(ImageRegistry.HUB)) {
+            // The registry becomes a path component, which has neither a port nor capitals.
+            full = full.substring(0, slash).toLowerCase(Locale.ROOT).replace(':', '-') + full.substring(slash);
+        }
+        return parse(PREFIX + full + "@sha256:" + id);
+    }
+
+    /** Returns the name as {@code docker image ls} shows it: with a tag, and without Docker Hub's prefixes. */
+    public static String normalize(String name) {
+        var brief = name.replaceFirst("^(?:(?:index\\.)?docker\\.io/)?(?:library/(?=[^/]+$))?", "");
+        return brief.lastIndexOf(':') > brief.lastIndexOf('/') ? brief : brief + ":latest";
+    }
+
+    /** Returns the name under which a node's engine knows an image. Engines resolve only digests that a registry assigned. */
+    public static String inEngine(String image) {
+        return parse(image).map(StoredReference::engineName).orElse(image);
+    }
+
+    /** Whether a node gave an image this name when it loaded it. */
+    public static boolean isEngineName(String name) {
+        return name.startsWith(PREFIX) && name.matches(".*:[0-9a-f]{64}");
+    }
+
+    public String engineName() {
+        return PREFIX + repository + ":" + id;
+    }
+
+    /** The reference as it appears in a spec. */
+    public String text() {
+        return PREFIX + repository + ":" + tag + "@sha256:" + id;
+    }
+}
