@@ -1,0 +1,52 @@
+name: stackctl
+description: Show the plan of a stack on a pull request, and deploy it otherwise. The job needs the permission "id-token" set to "write".
+
+inputs:
+  host:
+    description: Address of a manager, as tcp://HOST[:PORT]
+    required: true
+  ca-digest:
+    description: Output of "stackctl swarm ca --digest"
+    required: true
+  stack:
+    description: Name of the stack
+    required: true
+  compose-files:
+    description: Compose files, separated by commas
+    default: docker-compose.yml
+  command:
+    description: diff or deploy. The default is diff for pull requests and merge queues, and deploy for other events
+    default: ""
+  rule:
+    description: Trust rule to use, if several accept the job
+    default: ""
+  options:
+    description: Options for both diff and deploy, separated by spaces, such as --prune
+    default: ""
+  deploy-options:
+    description: Options for deploy only, separated by spaces
+    default: --on-failure rollback --timeout 15m
+  client-url:
+    description: URL of stackctl-client-VERSION-linux-ARCH.tar.gz. Without it, stackctl must be on the PATH
+    default: ""
+  client-sha256:
+    description: SHA-256 of that archive, required with client-url
+    default: ""
+
+runs:
+  using: composite
+  steps:
+    # Inputs reach the script as variables, so that they are never parsed as shell code.
+    - shell: bash
+      run: sh "$GITHUB_ACTION_PATH/run.sh"
+      env:
+        STACKCTL_HOST: ${{ inputs.host }}
+        STACKCTL_CA_DIGEST: ${{ inputs.ca-digest }}
+        INPUT_STACK: ${{ inputs.stack }}
+        INPUT_COMPOSE_FILES: ${{ inputs.compose-files }}
+        INPUT_COMMAND: ${{ inputs.command }}
+        INPUT_RULE: ${{ inputs.rule }}
+        INPUT_OPTIONS: ${{ inputs.options }}
+        INPUT_DEPLOY_OPTIONS: ${{ inputs.deploy-options }}
+        INPUT_CLIENT_URL: ${{ inputs.client-url }}
+        INPUT_CLIENT_SHA256: ${{ inputs.client-sha256 }}

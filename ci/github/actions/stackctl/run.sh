@@ -1,0 +1,44 @@
+#!/bin/sh
+# Logs in with the job's OIDC token, writes the plan to the job summary, and deploys. Exits with the CLI's exit code.
+
+# Option lists are split at spaces, but never expanded as file patterns.
+set -euf
+
+scratch=$(mktemp -d "$RUNNER_TEMP/stackctl.XXXXXXXX")
+trap 'rm -rf "$scratch"' EXIT
+trap 'exit 130' INT TERM
+export STACKCTL_CERTIFICATE="$scratch/job.pem"
+
+summary() {
+  printf '\n%s\n' "$1" >>"$GITHUB_STEP_SUMMARY"
+}
+
+# failed STEP CODE
+failed() {
+  summary "**$1 failed** with exit code $2. The job log has the reason."
+  exit "$2"
+}
+
+case $INPUT_COMMAND:$GITHUB_EVENT_NAME in
+  diff:* | :pull_request* | :merge_group) command='diff' ;;
+  deploy:* | :*) command=deploy ;;
+  *) echo 'the input "command" must be diff or deploy' >&2; exit 1 ;;
+esac
+
+if [ -n "$INPUT_CLIENT_URL" ]; then
+  [ -n "$INPUT_CLIENT_SHA256" ] || { echo 'the input "client-url" requires "client-sha256"' >&2; exit 1; }
+  curl --fail --silent --show-error --location --retry 3 --max-time 300 --output "$scratch/client.tar.gz" --url "$INPUT_CLIENT_URL"
+  printf '%s  %s\n' "$INPUT_CLIENT_SHA256" "$scratch/client.tar.gz" | sha256sum --check --quiet
+  tar -xzf "$scratch/client.tar.gz" -C "$scratch" --strip-components=1
+  PATH=$scratch/bin:$PATH
+fi
+
+stackctl swarm trust login --rule "$INPUT_RULE" || failed Login $?
+
+# shellcheck disable=SC2086 # A list of options.
+stackctl diff -c "$INPUT_COMPOSE_FILES" -o markdown $INPUT_OPTIONS -- "$INPUT_STACK" >>"$GITHUB_STEP_SUMMARY" || failed Plan $?
+[ "$command" = deploy ] || exit 0
+
+# shellcheck disable=SC2086 # Lists of options.
+stackctl deploy -c "$INPUT_COMPOSE_FILES" $INPUT_OPTIONS $INPUT_DEPLOY_OPTIONS -- "$INPUT_STACK" || failed Deploy $?
+summary '**Deployed.**'

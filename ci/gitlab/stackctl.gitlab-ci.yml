@@ -1,0 +1,48 @@
+# Shows the plan on each merge request, and deploys the default branch. Include this file, and set these variables:
+#
+#   STACKCTL_IMAGE      the client image in your registry
+#   STACKCTL_HOST       a manager, as tcp://HOST[:PORT]
+#   STACKCTL_CA_DIGEST  the output of: stackctl swarm ca --digest
+#   STACKCTL_STACK      the name of the stack
+
+variables:
+  STACKCTL_COMPOSE_FILES: docker-compose.yml
+  STACKCTL_RULE: ""
+  STACKCTL_OPTIONS: ""
+  STACKCTL_DEPLOY_OPTIONS: --on-failure rollback --timeout 15m
+
+.stackctl:
+  image: $STACKCTL_IMAGE
+  id_tokens:
+    STACKCTL_ID_TOKEN:
+      aud: stackctl:$STACKCTL_CA_DIGEST
+  before_script:
+    # Outside the project directory, so that the certificate cannot end up in a cache or an artifact.
+    - export STACKCTL_CERTIFICATE="$(mktemp -d)/job.pem"
+    - stackctl swarm trust login --rule "$STACKCTL_RULE"
+    - stackctl diff -c "$STACKCTL_COMPOSE_FILES" -o markdown $STACKCTL_OPTIONS -- "$STACKCTL_STACK" > stackctl-plan.md
+
+stackctl-diff:
+  extends: .stackctl
+  stage: test
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_PROJECT_ID
+  script:
+    - cat stackctl-plan.md
+  artifacts:
+    expose_as: stackctl plan
+    paths: [stackctl-plan.md]
+
+stackctl-deploy:
+  extends: .stackctl
+  stage: deploy
+  resource_group: stackctl-$STACKCTL_STACK
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+  script:
+    - stackctl deploy -c "$STACKCTL_COMPOSE_FILES" --report junit=stackctl-deploy.xml --message="$CI_COMMIT_TITLE" $STACKCTL_OPTIONS $STACKCTL_DEPLOY_OPTIONS -- "$STACKCTL_STACK"
+  artifacts:
+    when: always
+    paths: [stackctl-plan.md]
+    reports:
+      junit: stackctl-deploy.xml
