@@ -25,7 +25,7 @@ final class KeyEffects {
             entry("annotations", "use `labels`"),
             entry("attach", ONE_MACHINE),
             entry("blkio_config", "block I/O limits are not supported"),
-            entry("build", "build and push the image first, and refer to it with `image`"),
+            entry("build", "deploy with `--project` or `--build` to build the image and send it to the nodes"),
             entry("cpu_count", LIMITS),
             entry("cpu_percent", LIMITS),
             entry("cpu_period", LIMITS),

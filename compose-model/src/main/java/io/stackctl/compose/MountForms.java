@@ -33,6 +33,12 @@ final class MountForms {
     static Optional<Yaml> apply(Yaml value, Context context) {
         Optional<Yaml> mount =
                 value instanceof Yaml.Scalar scalar ? shortForm(scalar, context) : LONG.apply(value, context);
+        mount.flatMap(ValueReader::asMapping)
+                .map(ValueReader::of)
+                .filter(reader -> reader.text("type").equals(Optional.of("bind")))
+                .flatMap(reader -> reader.located("source"))
+                .ifPresent(source ->
+                        BindWarnings.check(source.value(), value instanceof Yaml.Scalar, source.span(), context));
         return mount.flatMap(ValueReader::asMapping).flatMap(mapping -> absolute(mapping, context));
     }
 

@@ -11,6 +11,7 @@ import io.stackctl.compose.model.Service;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
+import io.stackctl.spec.Hooks;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.Naming;
 import io.stackctl.spec.NodeAccess;
@@ -75,7 +76,8 @@ final class ContainerConverter {
                 command.groups(),
                 command.tty(),
                 command.openStdin(),
-                command.init());
+                command.init(),
+                Hooks.NONE);
     }
 
     private static Naming naming(Service service) {
@@ -139,6 +141,7 @@ final class ContainerConverter {
                 access.sharedMemoryBytes().orElse(0L),
                 access.namespaces(),
                 access.cgroupParent(),
-                access.runtime());
+                access.runtime(),
+                List.of());
     }
 }

@@ -44,6 +44,16 @@ final class ContainerExport {
         export.privileges(service.container().privileges());
         export.logging();
         export.access();
+        export.projectKeys();
+    }
+
+    /** Writes the keys that have an effect only with {@code --project}. */
+    private void projectKeys() {
+        HooksExport.add(body, spec.command().hooks());
+
+        if (!spec.command().hooks().isEmpty() || !spec.access().deviceRequests().isEmpty()) {
+            warn.accept("lifecycle hooks and device reservations apply only with `stackctl deploy --project`");
+        }
     }
 
     /** Writes every key, and warns about the keys that {@code docker stack} rejects. */

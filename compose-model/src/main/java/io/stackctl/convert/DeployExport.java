@@ -2,6 +2,7 @@ package io.stackctl.convert;
 
 import io.stackctl.compose.GoDurations;
 import io.stackctl.spec.Defaults;
+import io.stackctl.spec.DeviceRequest;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.Resources;
@@ -36,6 +37,7 @@ final class DeployExport {
         export.rollout("update_config", spec.update());
         export.rollout("rollback_config", spec.rollback());
         export.resources(spec.resources());
+        spec.container().access().deviceRequests().forEach(export::device);
         export.restart(spec.restart());
         export.placement(spec.placement());
         return export.body;
@@ -66,6 +68,19 @@ final class DeployExport {
         all.put("monitor", GoDurations.print(rollout.monitor()));
         all.put("max_failure_ratio", BigDecimal.valueOf(rollout.maxFailureRatio()));
         all.put("order", word(rollout.order()));
+    }
+
+    private void device(DeviceRequest request) {
+        var device = body.withArray("/resources/reservations/devices").addObject();
+        JsonFields.text(device, "driver", request.driver());
+        if (request.count() == DeviceRequest.ALL) {
+            device.put("count", "all");
+        } else if (request.ids().isEmpty()) {
+            device.put("count", request.count());
+        }
+        JsonFields.texts(device, "device_ids", request.ids());
+        JsonFields.texts(device, "capabilities", request.capabilities());
+        JsonFields.pairs(device, "options", request.options());
     }
 
     private void resources(Resources resources) {

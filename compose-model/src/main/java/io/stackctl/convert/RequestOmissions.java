@@ -46,6 +46,10 @@ public final class RequestOmissions {
                 "ipv4_address",
                 spec.networks().stream().anyMatch(network -> network.address().isPresent()));
         used.put("pid", access.namespaces().process().isPresent());
+        used.put("post_start", !container.command().hooks().postStart().isEmpty());
+        used.put("pre_start", !container.command().hooks().preStart().isEmpty());
+        used.put("pre_stop", !container.command().hooks().preStop().isEmpty());
+        used.put("resources.reservations.devices", !access.deviceRequests().isEmpty());
         used.put("privileged", container.privileges().privileged());
         used.put("pull_policy", container.pull() != ContainerSpec.PullPolicy.MISSING);
         used.put("runtime", access.runtime().isPresent());

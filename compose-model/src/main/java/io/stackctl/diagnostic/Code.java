@@ -79,7 +79,9 @@ public enum Code {
     LIMIT_EXCEEDED(Severity.ERROR),
     ENV_FILE_DIFFERENCE(Severity.WARNING),
     EMPTY_VALUE_FILLED(Severity.WARNING),
-    AWAITED_SERVICE_RESTARTS(Severity.WARNING);
+    AWAITED_SERVICE_RESTARTS(Severity.WARNING),
+    LOCAL_BIND(Severity.WARNING),
+    BIND_NOT_CREATED(Severity.NOTE);
 
     private final Severity severity;
     private final String slug;

@@ -2,12 +2,15 @@ package io.stackctl.plan;
 
 import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
+import io.stackctl.spec.DeviceRequest;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Healthcheck;
+import io.stackctl.spec.Hooks;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Naming;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.Privileges;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -44,12 +47,41 @@ final class ContainerFields {
                 .replacing("tty", command.tty())
                 .replacing("stdin_open", command.openStdin())
                 .replacing("init", command.init());
-        for (var variable : command.environment()) {
+        environment(fields, "environment", command.environment());
+        hooks(fields, "pre_start", command.hooks().preStart());
+        hooks(fields, "post_start", command.hooks().postStart());
+        hooks(fields, "pre_stop", command.hooks().preStop());
+    }
+
+    private static void environment(Fields fields, String path, List<String> variables) {
+        for (var variable : variables) {
             int equals = variable.indexOf('=');
             var name = equals < 0 ? variable : variable.substring(0, equals);
             var value = equals < 0 ? "(unset)" : variable.substring(equals + 1);
-            fields.replacing("environment", name, value);
+            fields.replacing(path, name, value);
         }
+    }
+
+    private static void hooks(Fields fields, String key, List<Hooks.Hook> hooks) {
+        for (int index = 0; index < hooks.size(); index++) {
+            var hook = hooks.get(index);
+            var path = key + " " + (index + 1) + " ";
+            fields.replacing(
+                            path + "command", hook.command().isEmpty() ? "(of the image)" : Fields.list(hook.command()))
+                    .replacing(path + "image", hook.image())
+                    .replacing(path + "user", hook.user())
+                    .replacing(path + "working_dir", hook.workingDirectory())
+                    .replacing(path + "privileged", hook.privileged());
+            environment(fields, path + "environment", hook.environment());
+        }
+    }
+
+    private static String deviceRequest(DeviceRequest request) {
+        return "count " + (request.count() == DeviceRequest.ALL ? "all" : Integer.toString(request.count()))
+                + optional(" driver ", Optional.of(request.driver()))
+                + optional(" ids ", Optional.of(Fields.list(request.ids())))
+                + optional(" capabilities ", Optional.of(Fields.list(request.capabilities())))
+                + (request.options().isEmpty() ? "" : " options " + request.options());
     }
 
     private static void naming(Fields fields, Naming naming) {
@@ -124,6 +156,8 @@ final class ContainerFields {
         access.devices()
                 .forEach(device ->
                         fields.replacing("devices " + device.target(), device.source() + " " + device.permissions()));
+        access.deviceRequests()
+                .forEach(request -> fields.replacing("resources.reservations.devices", deviceRequest(request)));
         fields.replacing("device_cgroup_rules", Fields.list(access.deviceRules()))
                 .replacing("shm_size", Fields.bytes(access.sharedMemoryBytes()))
                 .replacing("pid", access.namespaces().process())

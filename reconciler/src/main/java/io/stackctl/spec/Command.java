@@ -20,7 +20,8 @@ public record Command(
         List<String> groups,
         boolean tty,
         boolean openStdin,
-        Optional<Boolean> init) {
+        Optional<Boolean> init,
+        Hooks hooks) {
     public static final Command OF_IMAGE = new Command(
             List.of(),
             List.of(),
@@ -37,6 +38,20 @@ public record Command(
         arguments = List.copyOf(arguments);
         environment = List.copyOf(environment);
         groups = List.copyOf(groups);
+    }
+
+    /** Creates a command without hooks. */
+    public Command(
+            List<String> entrypoint,
+            List<String> arguments,
+            List<String> environment,
+            Optional<String> workingDirectory,
+            Optional<String> user,
+            List<String> groups,
+            boolean tty,
+            boolean openStdin,
+            Optional<Boolean> init) {
+        this(entrypoint, arguments, environment, workingDirectory, user, groups, tty, openStdin, init, Hooks.NONE);
     }
 
     /** Shows only the number of environment variables, because their values may be passwords. */

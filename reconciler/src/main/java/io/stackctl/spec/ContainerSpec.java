@@ -98,6 +98,10 @@ public record ContainerSpec(
         });
     }
 
+    public ContainerSpec withPrivileges(Privileges other) {
+        return copy(copy -> copy.privileges = other);
+    }
+
     public ContainerSpec withHealthcheck(Healthcheck other) {
         return copy(copy -> copy.healthcheck = Optional.of(other));
     }

@@ -32,6 +32,9 @@ public sealed interface MountSpec {
         /** With the value {@code true}, this label lets tasks move away from the volume. {@code x-disposable} sets it. */
         public static final String DISPOSABLE_LABEL = "io.stackctl.disposable";
 
+        /** With the value {@code true}, this label keeps a service's replicas on one copy. {@code --project} sets it. */
+        public static final String SHARED_LABEL = "io.stackctl.shared";
+
         public Volume {
             labels = Immutable.sorted((Map<String, String>) labels);
         }
@@ -56,6 +59,11 @@ public sealed interface MountSpec {
         /** Whether tasks may move away from the data, as they may from a cache. */
         public boolean disposable() {
             return "true".equals(labels.get(DISPOSABLE_LABEL));
+        }
+
+        /** Whether all replicas of a service use the same data, as they do with {@code docker compose}. */
+        public boolean shared() {
+            return "true".equals(labels.get(SHARED_LABEL));
         }
 
         /** Whether the volume has a driver or labels, as every non-external volume of a stack does. */

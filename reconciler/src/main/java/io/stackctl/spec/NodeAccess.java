@@ -19,7 +19,8 @@ public record NodeAccess(
         long sharedMemoryBytes,
         Namespaces namespaces,
         Optional<String> cgroupParent,
-        Optional<String> runtime) {
+        Optional<String> runtime,
+        List<DeviceRequest> deviceRequests) {
     /**
      * A host device.
      *
@@ -46,8 +47,20 @@ public record NodeAccess(
     public NodeAccess {
         devices = List.copyOf(devices);
         deviceRules = List.copyOf(deviceRules);
+        deviceRequests = List.copyOf(deviceRequests);
         if (sharedMemoryBytes < 0) {
             throw new IllegalArgumentException("a size must not be negative: " + sharedMemoryBytes);
         }
+    }
+
+    /** Creates host access without device requests. */
+    public NodeAccess(
+            List<Device> devices,
+            List<String> deviceRules,
+            long sharedMemoryBytes,
+            Namespaces namespaces,
+            Optional<String> cgroupParent,
+            Optional<String> runtime) {
+        this(devices, deviceRules, sharedMemoryBytes, namespaces, cgroupParent, runtime, List.of());
     }
 }

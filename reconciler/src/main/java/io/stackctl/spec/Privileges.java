@@ -43,4 +43,17 @@ public record Privileges(
         ulimits = List.copyOf(ulimits);
         securityOptions = List.copyOf(securityOptions);
     }
+
+    public Privileges withPrivileged(boolean other) {
+        return new Privileges(
+                capabilitiesAdded,
+                capabilitiesDropped,
+                sysctls,
+                ulimits,
+                readOnlyRoot,
+                other,
+                securityOptions,
+                oomScoreAdjustment,
+                isolation);
+    }
 }

@@ -65,7 +65,7 @@ public final class RunOnce {
                 0);
     }
 
-    /** Returns the command with different arguments and no terminal. */
+    /** Returns the command with different arguments, and with no terminal or hooks. */
     public static Command arguments(Command command, List<String> arguments) {
         return new Command(
                 command.entrypoint(),

@@ -8,6 +8,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.schedule.Constraints;
 import io.stackctl.spec.Immutable;
+import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
@@ -100,7 +101,7 @@ public final class VolumeAffinity {
         }
         // A further replica spreads, unless another service's data is what it needs.
         var sharers = sharers(needed);
-        int most = sharers.isEmpty() && writes() ? 1 : replicasPerNode();
+        int most = sharers.isEmpty() && writes() && !replicasShare() ? 1 : replicasPerNode();
         narrow(holders, node -> sharers.contains(node));
         holders.removeIf(node -> siblings.getOrDefault(node, 0) >= most || !allows(node));
         if (holders.isEmpty()) {
@@ -234,6 +235,14 @@ public final class VolumeAffinity {
         }
         int most = spec.placement().maxReplicasPerNode();
         return most == 0 ? Integer.MAX_VALUE : most;
+    }
+
+    private boolean replicasShare() {
+        return spec.container().mounts().stream()
+                .anyMatch(mount -> mount instanceof MountSpec.Volume volume
+                        && volume.onNodeDisk()
+                        && volume.shared()
+                        && !volume.disposable());
     }
 
     private boolean writes() {

@@ -72,14 +72,15 @@ class SpecFieldCoverageTest {
     void everyComponentIsInDockersJsonOrReportedAsOmitted() {
         assertThat(unreadBy("ContainerDetails", "SpecDetails", "RequestOmissions"))
                 // These belong to a part that is reported as a whole.
-                .filteredOn(component -> !component.matches("(Dependencies|Device|Lease|Schedule)\\..*"))
+                .filteredOn(
+                        component -> !component.matches("(Dependencies|Device|DeviceRequest|Hook|Lease|Schedule)\\..*"))
                 // The servers are read through Naming.validServers.
                 .containsExactly("Naming.servers", "ServiceSpec.submitted");
     }
 
     @Test
     void exportWritesEveryComponent() {
-        assertThat(unreadBy("ContainerExport", "DeployExport", "ServiceExport", "StackExport"))
+        assertThat(unreadBy("ContainerExport", "DeployExport", "HooksExport", "ServiceExport", "StackExport"))
                 // Export warns that it omits platforms. Compose files do not set the others.
                 .containsExactly(
                         "FileReference.version",

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  *
  * @param task the task ID
  * @param files host files that are bind-mounted read-only into the container
+ * @param mountsOf the ID of another container whose mounts this container also gets
  */
 public record ContainerDefinition(
         String name,
@@ -28,7 +29,8 @@ public record ContainerDefinition(
         Optional<String> hostname,
         List<MountSpec> mounts,
         List<FileBind> files,
-        Networking networking) {
+        Networking networking,
+        Optional<String> mountsOf) {
     public ContainerDefinition {
         labels = Immutable.sorted((Map<String, String>) labels);
         environment = List.copyOf(environment);
@@ -36,18 +38,34 @@ public record ContainerDefinition(
         files = List.copyOf(files);
     }
 
+    /** Creates a definition with only its own mounts. */
+    public ContainerDefinition(
+            String name,
+            String task,
+            ServiceSpec spec,
+            SortedMap<String, String> labels,
+            List<String> environment,
+            Optional<String> hostname,
+            List<MountSpec> mounts,
+            List<FileBind> files,
+            Networking networking) {
+        this(name, task, spec, labels, environment, hostname, mounts, files, networking, Optional.empty());
+    }
+
     public ContainerDefinition withMounts(List<MountSpec> others) {
-        return new ContainerDefinition(name, task, spec, labels, environment, hostname, others, files, networking);
+        return new ContainerDefinition(
+                name, task, spec, labels, environment, hostname, others, files, networking, mountsOf);
     }
 
     public ContainerDefinition withLabel(String key, String value) {
         var more = new TreeMap<>(labels);
         more.put(key, value);
-        return new ContainerDefinition(name, task, spec, more, environment, hostname, mounts, files, networking);
+        return new ContainerDefinition(
+                name, task, spec, more, environment, hostname, mounts, files, networking, mountsOf);
     }
 
     public ContainerDefinition with(Networking other) {
-        return new ContainerDefinition(name, task, spec, labels, environment, hostname, mounts, files, other);
+        return new ContainerDefinition(name, task, spec, labels, environment, hostname, mounts, files, other, mountsOf);
     }
 
     /** A host file that is mounted at {@code target} in the container. */

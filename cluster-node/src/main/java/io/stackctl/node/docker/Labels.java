@@ -46,6 +46,13 @@ public final class Labels {
         return labels;
     }
 
+    /** The labels of a hook's container. Those of the service would make proxies route requests to it. */
+    public static SortedMap<String, String> ofHook(TaskAssignment task, Owner owner) {
+        var labels = of(owner);
+        labels.put(TASK, task.key().task().value());
+        return labels;
+    }
+
     public static SortedMap<String, String> of(NetworkAssignment network, Owner owner) {
         var labels = new TreeMap<>(network.spec().labels());
         labels.putAll(of(owner));

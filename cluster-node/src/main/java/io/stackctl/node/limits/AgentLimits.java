@@ -7,6 +7,12 @@ import java.time.Duration;
  * limits are in {@link io.stackctl.node.limits.Limits}.
  */
 public final class AgentLimits {
+    /** The number of lines that are read from the log of a failed hook. */
+    public static final int HOOK_OUTPUT_LINES = 10;
+
+    /** The time that a process has to exit after {@code pre_stop} hooks that used up its stop grace period. */
+    public static final Duration GRACE_AFTER_HOOKS = Duration.ofSeconds(1);
+
     private AgentLimits() {}
 
     /** Maximum unanswered heartbeats tracked per session. The leader responds to the newest. */

@@ -86,6 +86,8 @@ public final class SpecLimits {
                     spec -> spec.networks().stream()
                             .mapToInt(network -> network.aliases().size())
                             .sum()),
+            new Limit<>("", "lifecycle hooks", SMALL, spec ->
+                    (int) spec.container().command().hooks().all().count()),
             new Limit<>(
                     "depends_on",
                     "dependencies",
@@ -160,6 +162,13 @@ public final class SpecLimits {
         return container.command().entrypoint().size()
                 + container.command().arguments().size()
                 + spec.preDeploy().size()
+                + container
+                        .command()
+                        .hooks()
+                        .all()
+                        .mapToInt(hook ->
+                                hook.command().size() + hook.environment().size())
+                        .sum()
                 + container.healthcheck().map(check -> check.test().size()).orElse(0);
     }
 
@@ -174,6 +183,12 @@ public final class SpecLimits {
                 + privileges.securityOptions().size()
                 + container.access().devices().size()
                 + container.access().deviceRules().size()
+                + container.access().deviceRequests().stream()
+                        .mapToInt(request -> 1
+                                + request.ids().size()
+                                + request.capabilities().size()
+                                + request.options().size())
+                        .sum()
                 + container.command().groups().size()
                 + naming.servers().size()
                 + naming.search().size()

@@ -4,6 +4,7 @@ import io.stackctl.spec.Command;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.Healthcheck;
+import io.stackctl.spec.Hooks;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.Naming;
 import io.stackctl.spec.NodeAccess;
@@ -97,6 +98,9 @@ final class ContainerCodec {
         command.workingDirectory().ifPresent(message::setWorkingDirectory);
         command.user().ifPresent(message::setUser);
         command.init().ifPresent(message::setInit);
+        if (!command.hooks().isEmpty()) {
+            message.setHooks(HooksCodec.toMessage(command.hooks()));
+        }
         return message.build();
     }
 
@@ -110,7 +114,8 @@ final class ContainerCodec {
                 message.getGroupsList(),
                 message.getTty(),
                 message.getOpenStdin(),
-                Decoding.when(message.hasInit(), message.getInit()));
+                Decoding.when(message.hasInit(), message.getInit()),
+                message.hasHooks() ? HooksCodec.read(message.getHooks()) : Hooks.NONE);
     }
 
     private static NamingMessage naming(Naming naming) {

@@ -1,9 +1,11 @@
 package io.stackctl.wire;
 
+import io.stackctl.spec.DeviceRequest;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.NodeAccess.Device;
 import io.stackctl.spec.NodeAccess.Namespaces;
 import io.stackctl.wire.proto.DeviceMessage;
+import io.stackctl.wire.proto.DeviceRequestMessage;
 import io.stackctl.wire.proto.NamespacesMessage;
 import io.stackctl.wire.proto.NodeAccessMessage;
 
@@ -29,6 +31,14 @@ final class NodeAccessCodec {
                         .setPermissions(device.permissions())));
         access.cgroupParent().ifPresent(message::setCgroupParent);
         access.runtime().ifPresent(message::setRuntime);
+        for (var request : access.deviceRequests()) {
+            message.addDeviceRequests(DeviceRequestMessage.newBuilder()
+                    .setDriver(request.driver())
+                    .setCount(request.count())
+                    .addAllIds(request.ids())
+                    .addAllCapabilities(request.capabilities())
+                    .addAllOptions(Pairs.toMessages(request.options())));
+        }
         return message.build();
     }
 
@@ -41,7 +51,15 @@ final class NodeAccessCodec {
                 message.getSharedMemoryBytes(),
                 namespaces(message.getNamespaces()),
                 Decoding.when(message.hasCgroupParent(), message.getCgroupParent()),
-                Decoding.when(message.hasRuntime(), message.getRuntime()));
+                Decoding.when(message.hasRuntime(), message.getRuntime()),
+                Decoding.each(
+                        message.getDeviceRequestsList(),
+                        request -> new DeviceRequest(
+                                request.getDriver(),
+                                request.getCount(),
+                                request.getIdsList(),
+                                request.getCapabilitiesList(),
+                                Pairs.fromMessages(request.getOptionsList()))));
     }
 
     private static NamespacesMessage namespaces(Namespaces namespaces) {

@@ -12,10 +12,11 @@ import io.stackctl.wire.proto.TakenPortMessage;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reports port conflicts and firewall problems on this host to the managers. */
+/** Reports port conflicts, missing paths and firewall problems on this host to the managers. */
 public final class HostProber {
     private final Function<PortSpec, Optional<String>> holders;
     private final Function<Optional<Integer>, FirewallFaults> firewall;
+    private final MissingPaths paths = new MissingPaths();
 
     /**
      * @param holders finds the other process that occupies a published port
@@ -37,6 +38,7 @@ public final class HostProber {
                 report.addTaken(TakenPortMessage.newBuilder().setIndex(index).setHolder(holder.get()));
             }
         }
+        report.addAllMissingPaths(paths.among(question.getPathsList()));
         if (question.getFirewall()) {
             var faults = firewall.apply(Optional.of(question.getTunnelPort()).filter(port -> port > 0));
             var message = HostFirewallMessage.newBuilder()

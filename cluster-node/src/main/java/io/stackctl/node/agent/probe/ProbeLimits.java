@@ -49,5 +49,8 @@ public final class ProbeLimits {
     /** The maximum number of results waiting to be sent. */
     static final int ANSWERS = 256;
 
+    /** How long the file system may take to tell whether paths exist. */
+    static final Duration PATHS = Duration.ofMillis(1_500);
+
     private ProbeLimits() {}
 }

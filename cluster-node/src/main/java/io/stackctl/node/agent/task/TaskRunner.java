@@ -37,6 +37,7 @@ public final class TaskRunner implements Runnable {
     private final TaskStatusTracker tracker;
     private final TaskContainer own;
     private final ContainerStart start;
+    private final TaskHooks hooks;
     private boolean adopted;
     /** How long to wait for a signal before checking again anyway. */
     private Optional<Duration> pause = Optional.empty();
@@ -73,6 +74,7 @@ public final class TaskRunner implements Runnable {
         this.movedName = new StaleImageCheck(tools);
         this.own = new TaskContainer(tools, recorded.flatMap(Status::container));
         this.start = new ContainerStart(tools, outage);
+        this.hooks = new TaskHooks(tools, inbox::signal);
         this.tracker = new TaskStatusTracker(tools.clock(), this::report, recorded);
     }
 
@@ -141,6 +143,7 @@ public final class TaskRunner implements Runnable {
         if (tracker.phase().terminal()) {
             // `docker restart` ends the task and then starts its container again.
             own.stopIfRunning(inspect(orders));
+            hooks.cancel(orders.assignment());
             return Next.SIGNAL;
         }
         if (desired == Desired.SHUTDOWN) {
@@ -243,6 +246,9 @@ public final class TaskRunner implements Runnable {
 
     private Next start(TaskAssignment task, ContainerState container) throws RuntimeFailure, InterruptedException {
         var obstacle = start.obstacle(task);
+        if (obstacle.isEmpty()) {
+            obstacle = hooks.beforeStart(task, container);
+        }
         if (obstacle.isPresent()) {
             tracker.says(obstacle.get());
             return Next.SIGNAL;
@@ -260,6 +266,21 @@ public final class TaskRunner implements Runnable {
             return Next.SIGNAL;
         }
         own.limitPause(container);
+        if (tracker.phase() == Phase.STARTING) {
+            switch (hooks.afterStart(task, container)) {
+                case TaskHooks.PostStart.Succeeded _ -> {}
+                case TaskHooks.PostStart.Running _ -> {
+                    tracker.says("running post_start hooks");
+                    return Next.SIGNAL;
+                }
+                case TaskHooks.PostStart.Failed(var error) -> {
+                    int code = own.stop(task, container);
+                    var status = Statuses.withContainer(tracker.status(), container);
+                    tracker.is(Statuses.failed(status, tools.clock().instant(), error, Optional.of(code)));
+                    return Next.SIGNAL;
+                }
+            }
+        }
         return switch (container.paused() ? ContainerState.Health.SUSPENDED : container.health()) {
             case NONE -> listen(task, container);
             case HEALTHY -> {
@@ -311,11 +332,13 @@ public final class TaskRunner implements Runnable {
     }
 
     private Next shutDown(TaskAssignment task) throws RuntimeFailure, InterruptedException {
+        hooks.cancel(task);
         var container = inspect(inbox.orders());
         if (container.isPresent() && container.get().condition() == Condition.RUNNING) {
             tools.traffic().awaitNone(task);
-            tools.runtime()
-                    .stop(container.get().container(), task.spec().container().stopGrace());
+            var preStop = hooks.beforeStop(task, container.get());
+            preStop.warning().ifPresent(warning -> tracker.warns(warning, true));
+            tools.runtime().stop(container.get().container(), preStop.grace());
             container = tools.runtime().inspect(container.get().container());
         }
         var code =
@@ -332,6 +355,7 @@ public final class TaskRunner implements Runnable {
         if (container.isPresent()) {
             tools.runtime().remove(container.get().container());
         }
+        hooks.cancel(orders.assignment());
         tools.files().remove(key.task().value());
         return Next.END;
     }

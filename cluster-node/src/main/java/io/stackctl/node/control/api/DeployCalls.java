@@ -1,16 +1,22 @@
 package io.stackctl.node.control.api;
 
 import io.grpc.StatusException;
+import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.QuarantineRetry;
+import io.stackctl.node.control.probe.BindCheck;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.plan.Planned;
+import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.SpecCodec;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.PlanMessage;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Handles deploy and plan requests, which carry the spec of a whole stack. */
 final class DeployCalls {
@@ -32,13 +38,43 @@ final class DeployCalls {
         var taken = message.getInheritsPorts()
                 ? List.<String>of()
                 : ports.check(read.request().id(), stack.services());
+        var binds = checkBinds(message, stack, () -> read.request().preview(publisher.state()));
         var deployed = Replies.await(loop.ask(new QuarantineRetry<>(read.request(), stack.name())));
         return DeployReplies.reply(deployed, stack.name(), read.unchecked(), publisher.state()).toBuilder()
                 .addAllWarnings(taken)
+                .addAllWarnings(binds)
                 .build();
     }
 
-    PlanMessage preview(DeployRequest message) throws StatusException, DecodeException {
-        return DeployReplies.preview(message, publisher.state(), digests);
+    PlanMessage preview(DeployRequest message) throws StatusException, DecodeException, InterruptedException {
+        var plan = DeployReplies.preview(message, publisher.state(), digests);
+        var findings = binds(message, SpecCodec.fromMessage(message.getStack()));
+        if (findings.refusal().isPresent()) {
+            throw Replies.refused(findings.refusal().get());
+        }
+        return message.getTakesWarnings()
+                ? plan.toBuilder().addAllWarnings(findings.partial()).build()
+                : plan;
+    }
+
+    /** Returns warnings. The planner's reasons for a refusal take precedence over a missing source. */
+    private List<String> checkBinds(DeployRequest message, StackSpec stack, Supplier<Planned> plan)
+            throws StatusException, InterruptedException {
+        var findings = binds(message, stack);
+        if (findings.refusal().isPresent()) {
+            DeployReplies.accepted(plan.get());
+            throw Replies.refused(findings.refusal().get());
+        }
+        return findings.partial();
+    }
+
+    /** A retry of an applied request must get the original response. */
+    private BindCheck.Findings binds(DeployRequest message, StackSpec stack) throws InterruptedException {
+        var state = publisher.state();
+        boolean retry =
+                !message.getRequestId().isEmpty() && state.requests().contains(new RequestId(message.getRequestId()));
+        return message.getAllowPending() || retry
+                ? BindCheck.Findings.NONE
+                : ports.binds().check(stack.services(), state);
     }
 }

@@ -80,7 +80,7 @@ final class DeployReplies {
                 .build();
     }
 
-    private static StackPlan accepted(Planned planned) throws StatusException {
+    static StackPlan accepted(Planned planned) throws StatusException {
         return switch (planned) {
             case Planned.Accepted(var plan) -> plan;
             case Planned.Refused(var reasons) -> throw Replies.refused(PlanRefusals.refusal(reasons));

@@ -38,6 +38,11 @@ public final class PortCheck {
         this.survey = survey;
     }
 
+    /** The check of bind sources, which queries the same nodes. */
+    public BindCheck binds() {
+        return new BindCheck(survey);
+    }
+
     private record Taken(NewPort port, Node node, String holder) {
         String text() {
             return "service %s: on node %s %s"

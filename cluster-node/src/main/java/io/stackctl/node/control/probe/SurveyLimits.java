@@ -31,5 +31,17 @@ final class SurveyLimits {
     /** Maximum lines about ports in use in one response. */
     static final int LINES = 10;
 
+    /** How long a deploy waits for nodes to report whether they have its bind sources. */
+    static final Duration NEW_BINDS = Duration.ofSeconds(2);
+
+    /** Maximum paths in one query. */
+    static final int PATHS = 256;
+
+    /** The longest path in a query. Linux accepts none that is longer. */
+    static final int PATH_LENGTH = 4_096;
+
+    /** Maximum paths in one line of a response, and nodes for each path. */
+    static final int NAMES = 3;
+
     private SurveyLimits() {}
 }

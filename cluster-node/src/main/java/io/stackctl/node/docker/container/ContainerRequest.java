@@ -151,6 +151,7 @@ public final class ContainerRequest {
         networking(host, order);
         host.set("PortBindings", bindings(order));
         MountRequest.add(host, order, engine.labels());
+        strings(host, "VolumesFrom", order.mountsOf().stream().toList());
         privileges(host, spec.privileges());
         addAccess(host, spec.access());
         strings(host, "GroupAdd", spec.command().groups());
@@ -254,6 +255,16 @@ public final class ContainerRequest {
                     .put("CgroupPermissions", device.permissions());
         }
         strings(host, "DeviceCgroupRules", access.deviceRules());
+        for (var request : access.deviceRequests()) {
+            var body = host.withArrayProperty("DeviceRequests")
+                    .addObject()
+                    .put("Driver", request.driver())
+                    .put("Count", request.count());
+            strings(body, "DeviceIDs", request.ids());
+            // The outer list holds alternatives; a driver must have all capabilities of the inner list.
+            request.capabilities().forEach(body.putArray("Capabilities").addArray()::add);
+            body.set("Options", map(request.options()));
+        }
         if (access.sharedMemoryBytes() > 0) {
             host.put("ShmSize", access.sharedMemoryBytes());
         }

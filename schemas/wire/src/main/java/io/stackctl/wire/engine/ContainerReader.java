@@ -52,7 +52,7 @@ final class ContainerReader {
                 before.pull());
     }
 
-    private static Command command(RequestObject container) throws SpecException {
+    private Command command(RequestObject container) throws SpecException {
         return new Command(
                 container.texts("Command"),
                 container.texts("Args"),
@@ -64,7 +64,8 @@ final class ContainerReader {
                 container.texts("Groups"),
                 container.flag("TTY"),
                 container.flag("OpenStdin"),
-                container.has("Init") ? Optional.of(container.flag("Init")) : Optional.empty());
+                container.has("Init") ? Optional.of(container.flag("Init")) : Optional.empty(),
+                before.command().hooks());
     }
 
     /** The sort key of an environment entry. Entries of one variable keep their order, because the last one wins. */

@@ -1,0 +1,38 @@
+package io.stackctl.node.agent.probe;
+
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Finds the paths that do not exist on this host, without hanging on an unresponsive network file system. */
+final class MissingPaths {
+    /** At most one thread is ever stuck in the kernel. */
+    private final AtomicBoolean stuck = new AtomicBoolean();
+
+    /** Returns no paths if the file system does not respond in time. */
+    synchronized List<String> among(List<String> paths) {
+        if (paths.isEmpty() || !stuck.compareAndSet(false, true)) {
+            return List.of();
+        }
+        var found = new CompletableFuture<List<String>>();
+        Thread.ofPlatform().daemon().name("path-check").start(() -> {
+            var missing = paths.stream().filter(MissingPaths::isMissing).toList();
+            stuck.set(false);
+            found.complete(missing);
+        });
+        return found.completeOnTimeout(List.of(), ProbeLimits.PATHS.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private static boolean isMissing(String path) {
+        try {
+            return Files.notExists(Path.of(path));
+        } catch (InvalidPathException _) {
+            return false;
+        }
+    }
+}

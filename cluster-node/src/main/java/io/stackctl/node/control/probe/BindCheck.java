@@ -1,0 +1,162 @@
+package io.stackctl.node.control.probe;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
+import io.stackctl.node.control.loop.Refusal;
+import io.stackctl.node.control.request.Lookup;
+import io.stackctl.schedule.Constraints;
+import io.stackctl.spec.DockerSocket;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.wire.proto.HostQuestion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Checks, before a deploy is applied, whether the nodes have the sources of its bind mounts. A node that does not
+ * respond, or that is too old to check paths, counts as having them.
+ */
+public final class BindCheck {
+    private static final String REMEDY = "nothing was changed: create the path on a node, deploy with --project to "
+            + "send files of the project, or use --allow-pending";
+
+    private final HostSurvey survey;
+
+    public BindCheck(HostSurvey survey) {
+        this.survey = survey;
+    }
+
+    /**
+     * The result of a check.
+     *
+     * @param impossible a line for each service that can start on no node
+     * @param partial a line for each service that can start on only some of its nodes
+     */
+    public record Findings(List<String> impossible, List<String> partial) {
+        public static final Findings NONE = new Findings(List.of(), List.of());
+
+        public Optional<Refusal> refusal() {
+            return impossible.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            Refusal.of(Refusal.Kind.CANNOT_BE_PLACED, String.join("\n", impossible) + "\n" + REMEDY));
+        }
+    }
+
+    private record Wanted(String service, List<String> sources, List<Node> nodes) {}
+
+    public Findings check(List<ServiceSpec> services, ClusterState state) throws InterruptedException {
+        var wanted = services.stream()
+                .flatMap(service -> wanted(service, state).stream())
+                .toList();
+        if (wanted.isEmpty()) {
+            return Findings.NONE;
+        }
+        var missing = missing(wanted);
+        var impossible = new ArrayList<String>();
+        var partial = new ArrayList<String>();
+        for (var one : wanted) {
+            var lacking = one.nodes.stream()
+                    .filter(node -> one.sources.stream().anyMatch(missing.getOrDefault(node.id(), Set.of())::contains))
+                    .toList();
+            if (lacking.size() == one.nodes.size()) {
+                impossible.add(describe(one, lacking, missing));
+            } else if (!lacking.isEmpty()) {
+                partial.add(describe(one, lacking, missing)
+                        + "; tasks fail there unless a placement constraint excludes them");
+            }
+        }
+        return new Findings(
+                impossible.stream().limit(SurveyLimits.LINES).toList(),
+                partial.stream().limit(SurveyLimits.LINES).toList());
+    }
+
+    /** Without an eligible node, the planner refuses the service for that reason. */
+    private static Optional<Wanted> wanted(ServiceSpec service, ClusterState state) {
+        var sources = sources(service);
+        if (sources.isEmpty() || service.mode().equals(new Mode.Replicated(0)) || isProven(service, sources, state)) {
+            return Optional.empty();
+        }
+        var nodes = state.nodes()
+                .values()
+                .filter(Node::takesNewTasks)
+                .filter(Constraints.allowed(service.placement()))
+                .toList();
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(new Wanted(service.name(), sources, nodes));
+    }
+
+    /** Omits sources that the node creates, expands for each task, or replaces with its own socket. */
+    private static List<String> sources(ServiceSpec service) {
+        var sources = new ArrayList<String>();
+        for (var mount : service.container().mounts()) {
+            if (mount instanceof MountSpec.Bind bind
+                    && !bind.createSource()
+                    && !bind.source().contains("{{")
+                    && !DockerSocket.isEnginePath(bind.source())) {
+                sources.add(bind.source());
+            }
+        }
+        return sources;
+    }
+
+    /** A running task with the same sources and constraints makes the query, and its delay, unnecessary. */
+    private static boolean isProven(ServiceSpec service, List<String> sources, ClusterState state) {
+        return Lookup.named(state, service.name()).stream()
+                .flatMap(live -> state.tasks().of(live.id()).values())
+                .filter(task -> task.alive() && task.phase() == Phase.RUNNING)
+                .map(task -> state.spec(task.spec()))
+                .anyMatch(running -> running.placement()
+                                .constraints()
+                                .equals(service.placement().constraints())
+                        && sources(running).containsAll(sources));
+    }
+
+    private Map<NodeId, Set<String>> missing(List<Wanted> wanted) throws InterruptedException {
+        var paths = new TreeMap<NodeId, SortedSet<String>>();
+        for (var one : wanted) {
+            one.nodes.forEach(node ->
+                    paths.computeIfAbsent(node.id(), _ -> new TreeSet<>()).addAll(one.sources));
+        }
+        var questions = new TreeMap<NodeId, HostQuestion>();
+        paths.forEach((node, sources) -> questions.put(
+                node,
+                HostQuestion.newBuilder()
+                        .addAllPaths(sources.stream()
+                                .filter(source -> source.length() <= SurveyLimits.PATH_LENGTH)
+                                .limit(SurveyLimits.PATHS)
+                                .toList())
+                        .build()));
+        var missing = new TreeMap<NodeId, Set<String>>();
+        survey.ask(questions, SurveyLimits.NEW_BINDS)
+                .forEach((node, report) -> missing.put(node, Set.copyOf(report.getMissingPathsList())));
+        return missing;
+    }
+
+    private static String describe(Wanted wanted, List<Node> lacking, Map<NodeId, Set<String>> missing) {
+        var parts = new ArrayList<String>();
+        for (var source : new TreeSet<>(wanted.sources)) {
+            var nodes = lacking.stream()
+                    .filter(node -> missing.getOrDefault(node.id(), Set.of()).contains(source))
+                    .map(node -> node.description().hostname())
+                    .sorted()
+                    .toList();
+            if (!nodes.isEmpty() && parts.size() < SurveyLimits.NAMES) {
+                int more = nodes.size() - SurveyLimits.NAMES;
+                parts.add("bind source " + source + " does not exist on "
+                        + nodes.stream().limit(SurveyLimits.NAMES).collect(Collectors.joining(", "))
+                        + (more > 0 ? " and " + more + " more nodes" : ""));
+            }
+        }
+        return "service " + wanted.service + ": " + String.join("; ", parts);
+    }
+}
