@@ -3,7 +3,6 @@ package io.stackctl.cli;
 import io.stackctl.cli.command.Branch;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.HelpOption;
-import io.stackctl.cli.command.HelpText;
 import io.stackctl.cli.command.SpecCustomizer;
 import java.util.List;
 import java.util.Optional;
@@ -79,15 +78,7 @@ public final class CommandTree {
     private static CommandLine line(Object command) {
         var line = new CommandLine(command);
         line.addMixin("help", new HelpOption());
-        line.setHelpFactory(HelpText::new);
-        line.getCommandSpec()
-                .usageMessage()
-                .abbreviateSynopsis(true)
-                .synopsisHeading("Usage:  ")
-                .descriptionHeading("%n")
-                .parameterListHeading("%nArguments:%n")
-                .optionListHeading("%nOptions:%n")
-                .commandListHeading("%nCommands:%n");
+
         List.copyOf(line.getCommandSpec().options()).forEach(option -> takeDocker(line, option));
         return line;
     }

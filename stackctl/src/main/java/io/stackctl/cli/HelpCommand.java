@@ -35,7 +35,7 @@ final class HelpCommand implements Callable<Integer> {
             }
             line = next;
         }
-        context.print(Help.of(line));
+        Help.print(context, line);
         return ExitCode.SUCCESS.number();
     }
 }

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -39,16 +38,23 @@ final class ManPage {
                 .append(oneLine(spec.usageMessage().description()))
                 .append('\n');
         section("SYNOPSIS");
-        text.append(escaped(UsageErrors.synopsis(spec))).append('\n');
+        HelpText.usage(spec).forEach(form -> text.append(escaped(form)).append("\n.br\n"));
         arguments("ARGUMENTS", spec.positionalParameters());
-        arguments("OPTIONS", spec.options());
+        arguments("OPTIONS", HelpText.ownOptions(spec));
+        arguments("GLOBAL OPTIONS", HelpText.globalOptions(spec));
         commands(command, line);
-        var footer = new CommandLine.Help(spec, CommandLine.Help.defaultColorScheme(Ansi.OFF))
-                .footer()
-                .stripTrailing();
-        if (!footer.isEmpty()) {
+        var examples = HelpText.examples(spec);
+        if (!examples.isEmpty()) {
             section("EXAMPLES");
-            text.append(".nf\n").append(escaped(footer)).append("\n.fi\n");
+            text.append(".nf\n");
+            examples.forEach(
+                    example -> text.append("  ").append(escaped(example)).append('\n'));
+            text.append(".fi\n");
+        }
+        var notes = HelpText.notes(spec);
+        if (!notes.isEmpty()) {
+            section("NOTES");
+            text.append(escaped(notes)).append('\n');
         }
         if (!command.isEmpty()) {
             section("SEE ALSO");
@@ -68,7 +74,7 @@ final class ManPage {
                                     .collect(Collectors.joining(", "))
                             + " "
                     : "";
-            var value = argument.type() == boolean.class ? "" : "\\fI" + escaped(argument.paramLabel()) + "\\fR";
+            var value = argument.typeInfo().isBoolean() ? "" : "\\fI" + escaped(argument.paramLabel()) + "\\fR";
             text.append(".TP\n").append((names + value).strip()).append('\n');
             text.append(oneLine(argument.description())).append('\n');
         }

@@ -3,6 +3,7 @@ package io.stackctl.cli;
 import io.stackctl.cli.command.Branch;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.Help;
+import io.stackctl.cli.command.TerminalWidth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ final class Manual {
             var line = line(CommandContext.ofProcess(), command);
             if (!line.getCommandSpec().usageMessage().hidden()) {
                 var folder = Files.createDirectories(help.resolve(String.join("/", command)));
-                Files.writeString(folder.resolve("--help"), Help.of(line));
+                Files.writeString(folder.resolve("--help"), Help.of(line, TerminalWidth.USUAL));
                 Files.writeString(pages.resolve(ManPage.name(command) + ".1"), ManPage.of(command, line));
             }
         }

@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 /** The root command and the entry point of the CLI. */
 @Command(
@@ -96,9 +97,20 @@ public final class Stackctl implements Callable<Integer> {
             return ExitCode.ERROR.number();
         });
         line.setExecutionExceptionHandler((failure, _, _) -> tell(context, failure));
+        line.setExecutionStrategy(parsed -> execute(context, parsed));
         line.setOut(writer(context.terminal().out()));
         line.setErr(writer(context.terminal().err()));
         return line.execute(arguments);
+    }
+
+    /** Runs the command, or prints its help if {@code --help} appears before or after its name. */
+    private static int execute(CommandContext context, ParseResult parsed) {
+        var path = parsed.asCommandLineList();
+        if (path.stream().noneMatch(CommandLine::isUsageHelpRequested)) {
+            return new CommandLine.RunLast().execute(parsed);
+        }
+        Help.print(context, path.getLast());
+        return ExitCode.SUCCESS.number();
     }
 
     /** Prints the failure and returns the exit code. */
@@ -144,7 +156,7 @@ public final class Stackctl implements Callable<Integer> {
         if (version) {
             context.print(version());
         } else {
-            context.print(Help.of(CommandTree.build(context)));
+            Help.print(context, CommandTree.build(context));
         }
         return ExitCode.SUCCESS.number();
     }

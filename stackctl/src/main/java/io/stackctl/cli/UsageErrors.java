@@ -1,5 +1,6 @@
 package io.stackctl.cli;
 
+import io.stackctl.cli.command.HelpText;
 import io.stackctl.diagnostic.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +24,8 @@ final class UsageErrors {
                 + " --help' for more information";
     }
 
-    static String synopsis(CommandSpec spec) {
-        return new CommandLine.Help(spec, CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
-                .synopsis(0)
-                .strip();
+    private static String synopsis(CommandSpec spec) {
+        return String.join("\n        ", HelpText.usage(spec));
     }
 
     private static String message(ParameterException error) {

@@ -1,14 +1,14 @@
 package io.stackctl.cli;
 
 import io.stackctl.cli.command.Branch;
+import io.stackctl.cli.command.CommandCategory;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.HelpText;
 import io.stackctl.cli.flags.Flag;
 import io.stackctl.cli.flags.ServiceFlags;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,38 +18,10 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ScopeType;
 
 /** Generates the Markdown pages in {@code docs/cli} from the command definitions. */
 final class CliReference {
     static final String UPDATE_COMMAND = "mvn -pl stackctl -am test -Dtest=CliReferenceTest -Dgolden.update=true";
-
-    /** The sections of the index. Every visible top-level command belongs to exactly one. */
-    static final List<Category> CATEGORIES = List.of(
-            new Category(
-                    "Deploy and manage stacks",
-                    List.of(
-                            "deploy",
-                            "diff",
-                            "promote",
-                            "abort",
-                            "rollback",
-                            "stop",
-                            "start",
-                            "rebalance",
-                            "rm",
-                            "stack")),
-            new Category(
-                    "Inspect and monitor",
-                    List.of("ls", "services", "ps", "history", "logs", "events", "top", "inspect", "dashboard")),
-            new Category("Work with containers", List.of("exec", "attach", "run", "cp")),
-            new Category("Compose files and migration", List.of("validate", "explain", "convert", "export", "import")),
-            new Category(
-                    "Services, networks, volumes, secrets and configs",
-                    List.of("service", "network", "volume", "secret", "config")),
-            new Category("Administer the cluster", List.of("swarm", "node", "cluster", "doctor", "info")),
-            new Category("Configure the CLI", List.of("context", "completion", "version", "help", "dial-stdio")));
 
     private static final String INTRODUCTION = """
             Global options can appear before or after the command name. Boolean options also accept an explicit value,
@@ -68,6 +40,7 @@ final class CliReference {
             | `COMPOSE_PROFILES` | Comma-separated compose profiles to enable; `--profile` adds to them |
             | `DOCKER_CONFIG` | Directory of the `config.json` with registry credentials for `--with-registry-auth` (default: `~/.docker`) |
             | `DOCKER_AUTH_CONFIG` | Registry credentials as JSON, in the format of `config.json` |
+            | `COLUMNS` | Width to which help and `doctor` wrap on a terminal (default: the terminal's width) |
             | `NO_COLOR` | Any non-empty value disables color, unless `--color always` is given |""";
 
     private static final String DEFAULT_PREFIX = " (default: ";
@@ -93,9 +66,6 @@ final class CliReference {
     private CliReference() {
         blocks.add("<!-- Generated from the command definitions; do not edit. To update: " + UPDATE_COMMAND + " -->");
     }
-
-    /** A section of the index. */
-    record Category(String title, List<String> commands) {}
 
     /** A command and the arguments that name it; the root has an empty path. */
     private record Entry(List<String> path, List<String> aliases, List<Branch> children, CommandSpec spec) {
@@ -152,8 +122,9 @@ final class CliReference {
         blocks.add("# CLI reference");
         code("text", List.of("stackctl [OPTIONS] COMMAND"));
         blocks.add(INTRODUCTION);
-        for (var category : CATEGORIES) {
-            blocks.add("## " + category.title());
+        for (var category : CommandCategory.values()) {
+            var title = category.title();
+            blocks.add("## " + title.charAt(0) + title.substring(1).toLowerCase(Locale.ROOT));
             var rows = category.commands().stream()
                     .flatMap(name ->
                             commands.stream().filter(entry -> entry.path().equals(List.of(name))))
@@ -162,7 +133,7 @@ final class CliReference {
             table(List.of("Command", "Description"), rows);
         }
         blocks.add("## Global options");
-        options(root, visibleOptions(root).toList());
+        options(root, HelpText.options(root.spec()));
         blocks.add("`--version` is accepted only without a command. In `stackctl service create`, `--host` adds a"
                 + " host-to-IP mapping, so use `-H` to select the daemon.");
         blocks.add("## Environment variables");
@@ -182,21 +153,20 @@ final class CliReference {
     }
 
     private void section(Entry command, String level) {
-        var options =
-                visibleOptions(command).filter(option -> !isGlobal(option)).toList();
-        var arguments = command.spec().positionalParameters().stream()
-                .filter(argument -> !argument.hidden())
-                .toList();
+        var options = HelpText.ownOptions(command.spec());
+        var arguments = HelpText.arguments(command.spec());
         var subcommands = command.subcommands();
         blocks.add(level + " " + command.name());
         blocks.add(markdown(command.summary()) + ".");
-        code("text", usage(command, options, arguments));
+        code("text", HelpText.usage(command.spec()));
         if (!command.aliases().isEmpty()) {
             blocks.add("Aliases: "
                     + command.aliases().stream().map(CliReference::codeSpan).collect(Collectors.joining(", ")));
         }
-        var footer = List.of(command.spec().usageMessage().footer());
-        notes(footer);
+        var notes = HelpText.notes(command.spec());
+        if (!notes.isEmpty()) {
+            blocks.add(markdown(notes));
+        }
         if (!arguments.isEmpty()) {
             blocks.add(level + "# Arguments");
             table(
@@ -209,10 +179,7 @@ final class CliReference {
             blocks.add(level + "# Options");
             options(command, options);
         }
-        var examples = footer.stream()
-                .filter(CliReference::isExample)
-                .map(line -> line.strip().replace("%%", "%"))
-                .toList();
+        var examples = HelpText.examples(command.spec());
         if (!examples.isEmpty()) {
             blocks.add(level + "# Examples");
             code("sh", examples);
@@ -232,51 +199,6 @@ final class CliReference {
         return List.of("[" + codeSpan(command.name()) + "](" + link + ")", markdown(command.summary()));
     }
 
-    private static List<String> usage(Entry command, List<OptionSpec> options, List<PositionalParamSpec> arguments) {
-        var words = new ArrayList<String>();
-        words.add(command.name());
-        if (!options.isEmpty()) {
-            words.add("[OPTIONS]");
-        }
-        options.stream()
-                .filter(option -> option.required())
-                .forEach(option -> words.add(option.longestName() + value(option)));
-        for (var argument : arguments) {
-            var label = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
-            words.add(argument.arity().min() == 0 ? "[" + label + "]" : label);
-        }
-        var own = String.join(" ", words);
-        if (command.children().isEmpty()) {
-            return List.of(own);
-        }
-        var group = command.name() + " COMMAND";
-        return own.equals(command.name()) ? List.of(group) : List.of(own, group);
-    }
-
-    /** A footer holds indented examples, followed by notes. */
-    private static boolean isExample(String line) {
-        return line.startsWith("  ");
-    }
-
-    private void notes(List<String> footer) {
-        var notes = HelpText.oneLine(
-                footer.stream().filter(line -> !isExample(line)).toArray(String[]::new));
-        if (!notes.isEmpty()) {
-            blocks.add(markdown(notes));
-        }
-    }
-
-    private static Stream<OptionSpec> visibleOptions(Entry command) {
-        return command.spec().options().stream()
-                .filter(option -> !option.hidden())
-                .sorted(Comparator.comparing(
-                        (OptionSpec option) -> option.longestName().replaceFirst("^-+", "")));
-    }
-
-    private static boolean isGlobal(OptionSpec option) {
-        return option.usageHelp() || option.inherited() || option.scopeType() == ScopeType.INHERIT;
-    }
-
     private void options(Entry command, List<OptionSpec> options) {
         table(
                 List.of("Option", "Default", "Description"),
@@ -285,9 +207,7 @@ final class CliReference {
 
     /** Moves a trailing "(default: ...)" from the help text to its own column. */
     private static List<String> optionRow(Entry command, OptionSpec option) {
-        var names = Arrays.stream(option.names())
-                .sorted(Comparator.comparingInt(String::length))
-                .collect(Collectors.joining(", "));
+
         var text = description(option);
         var defaultValue = option.required() ? "(required)" : "";
         int start = text.lastIndexOf(DEFAULT_PREFIX);
@@ -298,20 +218,12 @@ final class CliReference {
         if (isRepeatable(command, option) && !text.contains("repeat")) {
             text += " (repeatable)";
         }
-        return List.of(codeSpan(names + value(option)), markdown(defaultValue), markdown(text));
+        return List.of(codeSpan(HelpText.label(option)), markdown(defaultValue), markdown(text));
     }
 
     private static boolean isRepeatable(Entry command, OptionSpec option) {
         return option.isMultiValue()
                 && !(command.path().contains("service") && SINGLE_VALUED_SERVICE_FLAGS.contains(option.longestName()));
-    }
-
-    /** Returns the placeholder that follows an option's name; empty for a boolean flag. */
-    private static String value(OptionSpec option) {
-        if (option.type() == boolean.class) {
-            return "";
-        }
-        return option.arity().min() == 0 ? "[=" + option.paramLabel() + "]" : " " + option.paramLabel();
     }
 
     private static String description(ArgSpec argument) {

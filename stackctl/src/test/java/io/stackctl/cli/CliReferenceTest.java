@@ -2,11 +2,13 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cli.command.CommandCategory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that {@code docs/cli} matches the command definitions. {@code -Dgolden.update=true} regenerates it. */
@@ -54,14 +56,14 @@ class CliReferenceTest {
 
     @Test
     void theIndexListsEveryCommandOnce() {
-        var listed = CliReference.CATEGORIES.stream()
+        var listed = Stream.of(CommandCategory.values())
                 .flatMap(category -> category.commands().stream())
                 .map(command -> command + ".md")
                 .toList();
         var generated = PAGES.keySet().stream()
                 .filter(name -> !name.equals("README.md"))
                 .toList();
-        assertThat(listed).as("CliReference.CATEGORIES").containsExactlyInAnyOrderElementsOf(generated);
+        assertThat(listed).as("the commands in CommandCategory").containsExactlyInAnyOrderElementsOf(generated);
     }
 
     @Test

@@ -38,6 +38,12 @@ public record CommandRun(int code, String out, String err) {
         return with(Optional.empty(), variables, "", arguments);
     }
 
+    /** Runs the command with stdout on a terminal of the given width. */
+    public static CommandRun onTerminal(int columns, Optional<FakeCluster> cluster, String... arguments) {
+        var variables = Map.of("COLUMNS", Integer.toString(columns));
+        return with(cluster, variables, "", new ByteArrayOutputStream(), new ByteArrayOutputStream(), arguments);
+    }
+
     /** Like {@code 2>&1}: {@code out} receives both streams, in order. */
     public static CommandRun together(FakeCluster cluster, String... arguments) {
         var both = new ByteArrayOutputStream();
@@ -63,7 +69,7 @@ public record CommandRun(int code, String out, String err) {
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
-                false,
+                variables.containsKey("COLUMNS"),
                 false);
         var context = new CommandContext(
                 terminal,

@@ -20,7 +20,7 @@ final class Group implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        context.print(Help.of(spec.commandLine()));
+        Help.print(context, spec.commandLine());
         return ExitCode.SUCCESS.number();
     }
 }

@@ -4,10 +4,20 @@ import io.stackctl.cli.client.RemoteCommand.Size;
 
 /** The terminal's width, refreshed periodically because the window can be resized. */
 public final class TerminalWidth {
-    private static final int USUAL = 80;
+    /** The width of output that goes to a pipe or a file, or to a terminal of unknown size. */
+    public static final int USUAL = 80;
 
     private int columns = USUAL;
     private long asked = System.nanoTime() - Limits.WIDTH_AGE.toNanos();
+
+    /** Returns the width to wrap stdout to. On a terminal, {@code COLUMNS} overrides the window's size. */
+    public static int ofOutput(CommandContext context) {
+        if (!context.terminal().outIsTerminal()) {
+            return USUAL;
+        }
+        var columns = context.environment().getOrDefault("COLUMNS", "");
+        return columns.matches("[1-9]\\d{0,3}") ? Integer.parseInt(columns) : ask();
+    }
 
     public int columns() {
         if (System.nanoTime() - asked >= Limits.WIDTH_AGE.toNanos()) {

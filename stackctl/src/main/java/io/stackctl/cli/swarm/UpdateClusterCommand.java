@@ -90,7 +90,7 @@ public final class UpdateClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (nothing()) {
-            context.print(Help.of(spec.commandLine()));
+            Help.print(context, spec.commandLine());
             return ExitCode.SUCCESS.number();
         }
         snapshots.check();
