@@ -21,6 +21,11 @@ public final class FormatOptions {
     @Nullable
     OutputChoice output;
 
+    /** Whether the user chose a format. */
+    public boolean specified() {
+        return output != null || !format.isEmpty();
+    }
+
     public Output output() throws CommandException {
         var choice = Optional.ofNullable(output);
         if (choice.isPresent() && !format.isEmpty()) {

@@ -12,6 +12,7 @@ import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
 import io.stackctl.cli.command.FormatOptions;
 import io.stackctl.cli.command.Limits;
+import io.stackctl.cli.command.TerminalWidth;
 import io.stackctl.cli.listing.TaskRows;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.wire.Build;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Mixin;
             "  stackctl doctor -o json",
             "",
             "Exits with code 1 if a check fails, and with code 0 if there are only warnings. It changes "
-                    + "nothing. Run it as root on each node."
+                    + "nothing. Run it as root on each node. On a terminal, it shows the problems and summarizes the other checks; in a pipe or with -o table, it prints a row for every check."
         })
 public final class DoctorCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -54,7 +55,11 @@ public final class DoctorCommand implements Callable<Integer> {
         } catch (ClusterException unreachable) {
             found.add(Finding.fail("daemon", String.valueOf(unreachable.getMessage()), remedy(unreachable)));
         }
-        context.print(listing.print(found.stream().map(FindingRows::of).toList()));
+        if (context.terminal().outIsTerminal() && !format.specified()) {
+            FindingSummary.lines(found, TerminalWidth.ofOutput(context)).forEach(context::printLine);
+        } else {
+            context.print(listing.print(found.stream().map(FindingRows::of).toList()));
+        }
         boolean failed = found.stream().anyMatch(finding -> finding.level() == Finding.Level.FAIL);
         return (failed ? ExitCode.ERROR : ExitCode.SUCCESS).number();
     }
