@@ -79,7 +79,8 @@ public record CommandRun(int code, String out, String err) {
                     if (cluster.isEmpty()) {
                         throw new ClusterException(ClusterException.Reason.NO_DAEMON, "no daemon at " + host);
                     }
-                    return ClusterClient.over(cluster.get().channel());
+                    var client = ClusterClient.over(cluster.get().channel());
+                    return cluster.get().guarded ? client.guarded() : client;
                 },
                 new GlobalOptions());
         int code = Stackctl.run(context, arguments);

@@ -79,6 +79,9 @@ public final class FakeCluster implements AutoCloseable {
     public final List<StackStatus> states = new CopyOnWriteArrayList<>();
     final List<ServiceState> services = new CopyOnWriteArrayList<>();
 
+    /** Whether clients check their requests against the managers' log format, as on a real connection. */
+    volatile boolean guarded;
+
     /** Simulates another client that removes each service as soon as it is created. */
     volatile boolean losesServices;
 

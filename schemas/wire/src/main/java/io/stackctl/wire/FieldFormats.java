@@ -31,22 +31,46 @@ public final class FieldFormats {
 
     /** Returns the name of a set field that readers of {@code format} do not know, or empty if there is none. */
     public static Optional<String> newer(Message message, int format) {
+        return find(message, format, "")
+                .map(Found::field)
+                .map(field -> field.getContainingType().getName().replace("Message", "") + "." + field.getName());
+    }
+
+    /** Like {@link #newer}, but returns where the field is, such as {@code stack.services[shop_web].schedule}. */
+    public static Optional<String> pathOfNewer(Message message, int format) {
+        return find(message, format, "").map(Found::path);
+    }
+
+    private record Found(FieldDescriptor field, String path) {}
+
+    private static Optional<Found> find(Message message, int format, String prefix) {
         if (newest(message.getDescriptorForType()) <= format) {
             return Optional.empty();
         }
         for (var entry : message.getAllFields().entrySet()) {
             var field = entry.getKey();
             if (since(field) > format) {
-                return Optional.of(field.getContainingType().getName().replace("Message", "") + "." + field.getName());
+                return Optional.of(new Found(field, prefix + field.getName()));
             }
-            for (var part : parts(field, entry.getValue())) {
-                var found = newer(part, format);
+            var parts = parts(field, entry.getValue());
+            for (int index = 0; index < parts.size(); index++) {
+                var part = parts.get(index);
+                var element = field.isRepeated() ? "[" + label(part, index) + "]" : "";
+                var found = find(part, format, prefix + field.getName() + element + ".");
                 if (found.isPresent()) {
                     return found;
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** Identifies an element of a list by its name, if it has one. */
+    private static String label(Message element, int index) {
+        var name = element.getDescriptorForType().findFieldByName("name");
+        return name != null && element.getField(name) instanceof String text && !text.isEmpty()
+                ? text
+                : Integer.toString(index);
     }
 
     /** Returns the message without the fields that readers of {@code format} do not know. */

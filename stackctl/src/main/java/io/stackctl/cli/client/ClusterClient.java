@@ -49,6 +49,10 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Connects to a daemon, or fails immediately with the reason. */
     public static ClusterClient connect(HostAddress host) throws ClusterException, InterruptedException {
+        return open(host).guarded();
+    }
+
+    private static ClusterClient open(HostAddress host) throws ClusterException, InterruptedException {
         return switch (host) {
             case HostAddress.Unix here -> {
                 var thread = new ConnectionThread();
@@ -90,6 +94,11 @@ public final class ClusterClient implements AutoCloseable {
     /** Returns a client that uses {@code channel} and closes it when the client is closed. */
     public static ClusterClient over(ManagedChannel channel) {
         return new ClusterClient(channel, channel, () -> {});
+    }
+
+    /** Returns a client that refuses requests of which a manager would ignore a part. */
+    public ClusterClient guarded() {
+        return new ClusterClient(connection, ClientInterceptors.intercept(channel, new OlderClusterGuard()), onClose);
     }
 
     /**

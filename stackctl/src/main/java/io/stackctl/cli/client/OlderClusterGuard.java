@@ -1,0 +1,97 @@
+package io.stackctl.cli.client;
+
+import com.google.protobuf.Message;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.stackctl.cluster.Node;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.FieldFormats;
+import io.stackctl.wire.ReaderFormat;
+import io.stackctl.wire.proto.ControlGrpc;
+import io.stackctl.wire.proto.DaemonGrpc;
+import io.stackctl.wire.proto.ListNodesRequest;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Refuses a request with a field that a manager is too old to know, because that manager would ignore the field and
+ * report success. It asks for the managers' versions first: inspecting a request loads the protobuf descriptors, which
+ * takes much longer than a call.
+ */
+final class OlderClusterGuard implements ClientInterceptor {
+    /** The calls that only read, by the start of their names. */
+    private static final List<String> READS = List.of("List", "Describe", "Await", "Diagnose", "Get", "Inspect");
+
+    private volatile boolean upToDate;
+
+    @Override
+    public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+        var call = next.newCall(method, options);
+        if (upToDate || !mayChangeTheCluster(method)) {
+            return call;
+        }
+        var oldest = oldestManager(next, options);
+        if (oldest.isEmpty()) {
+            return call;
+        }
+        if (format(oldest.get()) >= ReaderFormat.NEWEST) {
+            upToDate = true;
+            return call;
+        }
+        return new SimpleForwardingClientCall<>(call) {
+            @Override
+            public void sendMessage(Q request) {
+                if (request instanceof Message message) {
+                    check(message, oldest.get());
+                }
+                super.sendMessage(request);
+            }
+        };
+    }
+
+    private static boolean mayChangeTheCluster(MethodDescriptor<?, ?> method) {
+        var name = String.valueOf(method.getBareMethodName());
+        return method.getType() == MethodDescriptor.MethodType.UNARY
+                && !DaemonGrpc.SERVICE_NAME.equals(method.getServiceName())
+                && READS.stream().noneMatch(name::startsWith);
+    }
+
+    /** Reads without a quorum. If even that fails, returns empty and leaves it to the request to report why. */
+    private static Optional<Node> oldestManager(Channel channel, CallOptions options) {
+        try {
+            var reply = ControlGrpc.newBlockingStub(channel)
+                    .withInterceptors(new StaleReads(_ -> {}))
+                    .withDeadline(options.getDeadline())
+                    .listNodes(ListNodesRequest.getDefaultInstance());
+            return ResponseMessages.nodes(reply.getNodesList()).stream()
+                    .filter(node -> node.role() == Node.Role.MANAGER)
+                    // A manager that has not described itself yet has no format.
+                    .filter(node -> format(node) > 0)
+                    .min(Comparator.comparingInt(OlderClusterGuard::format));
+        } catch (StatusRuntimeException | DecodeException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    private static int format(Node manager) {
+        return manager.description().formats();
+    }
+
+    private static void check(Message request, Node manager) {
+        var field = FieldFormats.pathOfNewer(request, format(manager));
+        if (field.isPresent()) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription("manager " + manager.description().hostname()
+                            + " is older than this CLI and would ignore " + field.get()
+                            + ". Nothing was changed. Upgrade the daemon on all managers, or remove the setting")
+                    .asRuntimeException();
+        }
+    }
+}
