@@ -191,8 +191,9 @@ class WriteCommandsTest {
                 Optional.empty()));
         var run = CommandRun.of(cluster, "service", "update", "-q", "--image", "app:2", "web");
         assertThat(run.err())
-                .endsWith(
-                        "update of service web failed and was not rolled back: service web: task ended early; roll back with: stackctl service rollback web\n");
+                .endsWith("update of service web failed and was not rolled back: service web: task ended early\n"
+                        + "Show the tasks with: stackctl service ps web\n"
+                        + "Roll back with: stackctl service rollback web\n");
         assertThat(run.code()).isEqualTo(4);
     }
 

@@ -1,8 +1,8 @@
 package io.stackctl.cli.listing;
 
+import io.stackctl.cli.client.Replicas;
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cluster.Node;
-import io.stackctl.inspect.ServiceCounts;
 import io.stackctl.spec.Mode;
 import java.util.List;
 
@@ -24,23 +24,14 @@ final class ReplicasCell {
      * their completed tasks.
      */
     static String replicas(ServiceState service, List<Node> nodes) {
-        var down = nodes.stream()
-                .filter(node -> node.status().state() == Node.State.DOWN)
-                .map(Node::id)
-                .toList();
-        var mode = service.spec().mode();
-        var counts = ServiceCounts.of(service.service(), mode, service.tasks(), down);
-        var now = counts.running() + "/" + counts.wanted();
+        var counts = Replicas.of(service, nodes);
+        var now = counts.ratio();
         if (service.service().stopped()) {
             return now + " (stopped)";
         }
-        return switch (mode) {
-            case Mode.Replicated _, Mode.Global _ -> limited(now, service);
-            case Mode.ReplicatedJob(int _, int completions) ->
-                now + " (" + counts.completed() + "/" + completions + " completed)";
-            case Mode.GlobalJob _ ->
-                now + " (" + counts.completed() + "/" + (counts.wanted() + counts.completed()) + " completed)";
-        };
+        return service.spec().mode().job()
+                ? now + " (" + counts.completedRatio() + " completed)"
+                : limited(now, service);
     }
 
     private static String limited(String counts, ServiceState service) {

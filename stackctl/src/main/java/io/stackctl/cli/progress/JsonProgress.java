@@ -46,6 +46,7 @@ final class JsonProgress implements ProgressPrinter {
         fields.put("wanted", Value.of(service.wanted()));
         fields.put("state", Value.of(service.state()));
         fields.put("detail", Value.of(service.detail()));
+        fields.put("replicas", Value.of(service.count()));
         return new Value.Struct(fields);
     }
 

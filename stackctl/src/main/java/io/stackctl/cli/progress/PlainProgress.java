@@ -51,7 +51,7 @@ final class PlainProgress implements ProgressPrinter {
         last = Optional.of(view);
         events.stream()
                 .filter(event -> event.failed().isEmpty())
-                .forEach(event -> say(event.service(), List.of(event.text()), now));
+                .forEach(event -> say(event.service(), List.of(event.brief()), now));
     }
 
     @Override

@@ -7,19 +7,25 @@ import java.util.Optional;
  * An event between two statuses of a stack that gets its own line of output.
  *
  * @param service the service's short name; empty if the event concerns the whole stack
+ * @param brief the text without a reason that the command's last message repeats
  * @param failed the task that failed, if the event is a failure
  */
-public record ProgressEvent(String service, String text, Optional<Task> failed) {
+public record ProgressEvent(String service, String text, String brief, Optional<Task> failed) {
     /** Returns the service's name, or {@code whole} if the event concerns the whole stack. */
     String subject(String whole) {
         return service.isEmpty() ? whole : service;
     }
 
     static ProgressEvent of(String service, String text) {
-        return new ProgressEvent(service, text, Optional.empty());
+        return new ProgressEvent(service, text, text, Optional.empty());
+    }
+
+    /** An event about a rollout that has failed. */
+    static ProgressEvent outcome(String service, String state, String why) {
+        return new ProgressEvent(service, state + ": " + TaskDescriptions.oneLine(why), state, Optional.empty());
     }
 
     static ProgressEvent failed(String service, String text, Task task) {
-        return new ProgressEvent(service, text, Optional.of(task));
+        return new ProgressEvent(service, text, text, Optional.of(task));
     }
 }

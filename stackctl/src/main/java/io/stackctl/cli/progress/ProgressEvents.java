@@ -101,17 +101,16 @@ public final class ProgressEvents {
         switch (now) {
             case Progress.Rolling rolling
             when rolling.direction() == Progress.Direction.BACK ->
-                found.add(ProgressEvent.of(
-                        service.shortName(),
-                        "rolling back"
-                                + rolling.why()
-                                        .map(why -> ": " + TaskDescriptions.oneLine(why))
-                                        .orElse("")));
-            case Progress.Paused paused ->
+                found.add(rolling.why()
+                        .map(why -> ProgressEvent.outcome(service.shortName(), "rolling back", why))
+                        .orElseGet(() -> ProgressEvent.of(service.shortName(), "rolling back")));
+            case Progress.Paused paused
+            when paused.asked() ->
                 found.add(ProgressEvent.of(service.shortName(), "paused: " + TaskDescriptions.oneLine(paused.why())));
+            case Progress.Paused paused ->
+                found.add(ProgressEvent.outcome(service.shortName(), "paused", paused.why()));
             case Progress.RolledBack back ->
-                found.add(
-                        ProgressEvent.of(service.shortName(), "rolled back: " + TaskDescriptions.oneLine(back.why())));
+                found.add(ProgressEvent.outcome(service.shortName(), "rolled back", back.why()));
             case Progress.Rolling _, Progress.Settled _ -> {}
         }
     }

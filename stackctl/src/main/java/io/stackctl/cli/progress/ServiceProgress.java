@@ -23,7 +23,7 @@ public final class ServiceProgress {
     public static List<ProgressEvent> events(Optional<StackStatus> before, StackStatus after, Expectation expected) {
         var all = new ArrayList<ProgressEvent>();
         ProgressEvents.between(before, after, expected)
-                .forEach(event -> all.add(new ProgressEvent("", event.text(), event.failed())));
+                .forEach(event -> all.add(new ProgressEvent("", event.text(), event.brief(), event.failed())));
         var now = view(after, expected).name();
         if (!before.map(status -> view(status, expected).name()).equals(Optional.of(now))) {
             all.add(ProgressEvent.of("", now));

@@ -1,15 +1,16 @@
 package io.stackctl.cli.progress;
 
-import java.util.Optional;
-
 /**
  * One service's line in the view of a stack.
  *
  * @param done how many of the {@code wanted} slots have converged
+ * @param count the replica count that {@code services} shows too, or the completed tasks once all have completed
+ * @param share how far an update or a job has come, such as {@code 1 updated}; empty otherwise
  * @param state the state in one or two words
  * @param detail what is missing, or what changed
  */
-public record ServiceView(String name, Mark mark, int done, int wanted, String state, String detail) {
+public record ServiceView(
+        String name, Mark mark, int done, int wanted, String count, String share, String state, String detail) {
     /** The status symbol. It conveys the status without color. */
     public enum Mark {
         DONE("✔"),
@@ -29,8 +30,17 @@ public record ServiceView(String name, Mark mark, int done, int wanted, String s
         }
     }
 
-    /** Returns counts such as {@code 2/4}; empty for an unchanged service. */
-    Optional<String> counts() {
-        return mark == Mark.UNCHANGED ? Optional.empty() : Optional.of(done + "/" + wanted);
+    /** Returns the count and the state, such as {@code 3/3 updating (1 updated)}. */
+    String summary() {
+        return mark == Mark.UNCHANGED ? state : count + " " + state + bracketedShare();
+    }
+
+    /** Returns what the service still lacks, such as {@code web 3/3 (1 updated), task 2 on node-b: starting}. */
+    String waitingFor() {
+        return name + " " + count + bracketedShare() + (detail.isEmpty() ? "" : ", " + detail);
+    }
+
+    private String bracketedShare() {
+        return share.isEmpty() ? "" : " (" + share + ")";
     }
 }

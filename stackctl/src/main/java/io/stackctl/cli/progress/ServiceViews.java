@@ -1,5 +1,6 @@
 package io.stackctl.cli.progress;
 
+import io.stackctl.cli.client.Replicas;
 import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cli.client.StackStatus;
 import io.stackctl.cli.output.Durations;
@@ -21,6 +22,8 @@ import java.util.Optional;
 
 /** Builds the {@link ServiceView} of a service. */
 final class ServiceViews {
+    private static final String COMPLETED = "completed";
+
     private final StackStatus status;
     private final ServiceState service;
     private final Optional<PlanStep> step;
@@ -113,7 +116,38 @@ final class ServiceViews {
     }
 
     private ServiceView line(Mark mark, String state, String detail) {
-        return new ServiceView(service.shortName(), mark, done, wanted, state, detail);
+        var replicas = Replicas.of(service, status.nodes());
+        boolean completed = state.equals(COMPLETED);
+        var count = completed ? done + "/" + wanted : replicas.ratio();
+        return new ServiceView(
+                service.shortName(), mark, done, wanted, count, completed ? "" : share(replicas), state, detail);
+    }
+
+    private String share(Replicas replicas) {
+        if (service.service().removing()
+                || service.service().stopped()
+                || service.spec().schedule().isPresent()) {
+            return "";
+        }
+        if (service.spec().mode().job()) {
+            return replicas.completedRatio() + " " + COMPLETED;
+        }
+        return replacesTasks() && replicas.outdated() > 0 ? replicas.updated() + " updated" : "";
+    }
+
+    /** Scaling is a rollout too, but the tasks of the earlier version stay. */
+    private boolean replacesTasks() {
+        return switch (service.service().progress()) {
+            case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.FORWARD && plannedToReplace();
+            case Progress.Paused paused -> paused.direction() == Progress.Direction.FORWARD && plannedToReplace();
+            case Progress.Settled _, Progress.RolledBack _ -> false;
+        };
+    }
+
+    /** A command without a plan, such as {@code promote}, continues an update. */
+    private boolean plannedToReplace() {
+        return !(step.orElse(null) instanceof PlanStep.Change change)
+                || change.effect() instanceof Effect.TasksReplaced;
     }
 
     private ServiceView whole() {
@@ -134,7 +168,7 @@ final class ServiceViews {
                         .allMatch(task -> task.phase() == Phase.COMPLETE || task.rests(status.at()));
         return line(
                 Mark.DONE,
-                completed ? "completed" : TaskDescriptions.well(service),
+                completed ? COMPLETED : TaskDescriptions.well(service),
                 complaint().or(this::nextRun).orElseGet(this::changes));
     }
 

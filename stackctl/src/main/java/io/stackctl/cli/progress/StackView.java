@@ -44,9 +44,7 @@ public record StackView(String name, String revisions, List<ServiceView> service
                 "; ",
                 services.stream()
                         .filter(service -> service.mark() != Mark.DONE && service.mark() != Mark.UNCHANGED)
-                        .map(service -> service.name()
-                                + service.counts().map(counts -> " " + counts).orElse("")
-                                + (service.detail().isEmpty() ? "" : ", " + service.detail()))
+                        .map(ServiceView::waitingFor)
                         .toList());
     }
 
@@ -57,23 +55,23 @@ public record StackView(String name, String revisions, List<ServiceView> service
                 .max()
                 .orElse(0);
         int states = services.stream()
-                .mapToInt(service -> state(service).length())
+                .mapToInt(service -> service.summary().length())
                 .max()
                 .orElse(0);
         var lines = new ArrayList<String>();
+        // By itself, "timeout 10m" would read like an error.
+        var limit = revisions.isEmpty() ? "waiting up to " : "timeout ";
         lines.add((name
                 + (revisions.isEmpty() ? "" : "  " + revisions)
-                + timeLeft.map(left -> GAP + "timeout " + Durations.brief(left)).orElse("")));
+                + timeLeft.map(left -> GAP + limit + Durations.brief(left)).orElse("")));
         for (ServiceView service : services) {
+            // The cause of a failure is printed below the view, where it is not truncated.
+            var detail = service.mark() == Mark.FAILED ? "" : service.detail();
             String line = " " + service.mark().symbol() + " " + padded(service.name(), names) + "  "
-                    + padded(state(service), states) + GAP + service.detail();
+                    + padded(service.summary(), states) + GAP + detail;
             lines.add(line.stripTrailing());
         }
         return lines;
-    }
-
-    private static String state(ServiceView service) {
-        return service.counts().map(counts -> counts + " ").orElse("") + service.state();
     }
 
     private static String padded(String text, int width) {

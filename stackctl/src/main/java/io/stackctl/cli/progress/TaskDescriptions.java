@@ -69,15 +69,21 @@ public final class TaskDescriptions {
     /** Returns why a task failed, on one line: {@code exit 1 after 2.3s}, {@code exit 137: unhealthy after 40s}. */
     public static String failure(Task task) {
         var status = task.status();
+        return cause(task)
+                + status.runningSince()
+                        .map(since -> " after " + Durations.brief(Duration.between(since, status.at())))
+                        .orElse("");
+    }
+
+    /** Returns why a task failed, without how long it ran. */
+    public static String cause(Task task) {
+        var status = task.status();
         String why = status.error()
                 .map(error -> oneLine(withoutProbe(error)))
                 .filter(error -> !error.isEmpty())
                 .or(() -> status.exitCode().map(code -> "exit " + code))
                 .orElseGet(() -> oneLine(status.message()));
-        return NON_ZERO.matcher(why).replaceFirst("exit $1")
-                + status.runningSince()
-                        .map(since -> " after " + Durations.brief(Duration.between(since, status.at())))
-                        .orElse("");
+        return NON_ZERO.matcher(why).replaceFirst("exit $1");
     }
 
     private static String withoutProbe(String error) {

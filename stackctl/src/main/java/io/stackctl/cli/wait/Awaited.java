@@ -35,8 +35,8 @@ public sealed interface Awaited permits AwaitedStack, AwaitedService {
     /** The command that shows further progress. */
     String follow();
 
-    /** A hint on how to roll back the failed change; empty if there is nothing to roll back to. */
-    String back();
+    /** The command that rolls back the failed change; empty if there is nothing to roll back to. */
+    Optional<String> rollback(ClusterClient client) throws InterruptedException;
 
     /** A hint on how to resume waiting; empty if that is not possible. */
     String again();

@@ -62,8 +62,10 @@ public record AwaitedService(String id, String name, String verb) implements Awa
 
     /** A new service has no previous spec, and neither has a service that was being rolled back. */
     @Override
-    public String back() {
-        return UPDATE.equals(verb) || SCALING.equals(verb) ? "; roll back with: stackctl service rollback " + name : "";
+    public Optional<String> rollback(ClusterClient client) {
+        return UPDATE.equals(verb) || SCALING.equals(verb)
+                ? Optional.of("stackctl service rollback " + name)
+                : Optional.empty();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.stackctl.cli.wait;
 
 import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.StackFeed;
 import io.stackctl.cli.client.StackStatus;
 import io.stackctl.cli.output.Durations;
@@ -8,6 +9,7 @@ import io.stackctl.cli.progress.Expectation;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressEvents;
 import io.stackctl.cli.progress.StackView;
+import io.stackctl.cluster.StackRevision;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -65,9 +67,22 @@ public record AwaitedStack(String name, String verb) implements Awaited {
         return "stackctl ps " + name;
     }
 
+    /** Another rollback does not repair a rollback that has failed. */
     @Override
-    public String back() {
-        return "";
+    public Optional<String> rollback(ClusterClient client) throws InterruptedException {
+        try {
+            return client.stacks().stream()
+                    .map(summary -> summary.stack())
+                    .filter(stack ->
+                            stack.name().equals(name) && stack.settledBefore().isPresent())
+                    .map(stack -> stack.revisions().getLast())
+                    .filter(last -> last.restores().isEmpty() && last.result() != StackRevision.Result.SETTLED)
+                    .findFirst()
+                    .map(_ -> "stackctl rollback " + name);
+        } catch (ClusterException unreachable) {
+            // The hint is optional, and the exit code must still report the failed rollout.
+            return Optional.empty();
+        }
     }
 
     @Override

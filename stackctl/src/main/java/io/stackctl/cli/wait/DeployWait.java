@@ -15,11 +15,13 @@ import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.ProgressEvent;
 import io.stackctl.cli.progress.ProgressPrinter;
 import io.stackctl.cli.progress.Verdict;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Task;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Waits for a deploy or a change to one service. Prints each status as it arrives until {@link Verdict} reports an
@@ -34,7 +36,7 @@ public final class DeployWait {
     private final FailureLogs logs;
     private final Optional<Duration> limit;
     private final Countdown countdown;
-    private final Map<String, Integer> failures = new HashMap<>();
+    private final TaskFailures failures = new TaskFailures();
     private Optional<StackStatus> last = Optional.empty();
 
     public DeployWait(
@@ -99,7 +101,7 @@ public final class DeployWait {
         printer.show(awaited.view(status, expected), events, context.clock().instant(), countdown.left());
         for (ProgressEvent event : events) {
             if (event.failed().isPresent()
-                    && failures.merge(event.service(), 1, Integer::sum) <= Limits.FAILURES_OF_SERVICE) {
+                    && failures.add(event.service(), event.failed().get())) {
                 printer.failed(event, logs.of(event), context.clock().instant());
             }
         }
@@ -114,15 +116,52 @@ public final class DeployWait {
             case Verdict.Converged _ -> Optional.of(converged());
             case Verdict.Canary(var how) -> Optional.of(canary(how));
             case Verdict.RolledBack(var why) ->
-                end(ExitCode.ROLLED_BACK, awaited.doing() + " failed and was rolled back: " + why);
-            case Verdict.Failed(var why) ->
-                end(ExitCode.FAILED, awaited.doing() + " failed and was not rolled back: " + why + awaited.back());
+                failed(ExitCode.ROLLED_BACK, " failed and was rolled back: ", why, status);
+            case Verdict.Failed(var why) -> failed(ExitCode.FAILED, " failed and was not rolled back: ", why, status);
             case Verdict.Superseded(long by) -> end(ExitCode.CONFLICT, awaited.superseded(by));
             case Verdict.Gone _ -> end(ExitCode.CONFLICT, awaited.removed());
         };
     }
 
+    /** Ends with the cause, followed by the commands to run next. */
+    private Optional<ExitCode> failed(ExitCode code, String outcome, String why, StackStatus status)
+            throws InterruptedException {
+        var tasks = status.services().stream()
+                .flatMap(service -> service.tasks().stream())
+                .toList();
+        var next = new ArrayList<String>();
+        next.add(Stream.concat(failures.blamed(why, tasks).stream(), failures.all().stream())
+                .flatMap(group -> investigation(group.first(), status).stream())
+                .findFirst()
+                .orElse("Show the tasks with: " + awaited.follow()));
+        if (code == ExitCode.FAILED) {
+            awaited.rollback(client).ifPresent(command -> next.add("Roll back with: " + command));
+        }
+        return end(code, awaited.doing() + outcome + failures.explain(why, tasks), next);
+    }
+
+    /** Empty if the task's service is gone. A task that never ran has an error but no log. */
+    private static Optional<String> investigation(Task failed, StackStatus status) {
+        boolean ran = failed.status().container().isPresent() && failed.phase() != Phase.REJECTED;
+        return status.services().stream()
+                .filter(service -> service.service().id().equals(failed.spec().service())
+                        && !service.service().removing())
+                .findFirst()
+                .map(service -> (ran
+                                ? "Show the logs with: stackctl logs "
+                                : "Show the errors with: stackctl service ps --no-trunc ")
+                        + service.name());
+    }
+
+    /** Prints how often each failure recurred, since only its first occurrence was shown. */
+    private void countRepeats(String ending) {
+        printer.end();
+        failures.repeated(ending)
+                .forEach(group -> say((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
+    }
+
     private ExitCode converged() {
+        countRepeats("");
         if (expected.changed()) {
             say(awaited.converged(countdown.elapsed()));
         } else {
@@ -140,7 +179,7 @@ public final class DeployWait {
     }
 
     private ExitCode canary(String how) {
-        printer.end();
+        countRepeats("");
         context.tell("canary of " + awaited.name() + " is serving: " + how + ". Continue with: stackctl promote "
                 + awaited.name() + ", or roll back with: stackctl abort " + awaited.name());
         printer.over(Optional.empty());
@@ -153,8 +192,13 @@ public final class DeployWait {
     }
 
     private Optional<ExitCode> end(ExitCode code, String why) {
-        printer.end();
+        return end(code, why, List.of());
+    }
+
+    private Optional<ExitCode> end(ExitCode code, String why, List<String> next) {
+        countRepeats(why);
         context.tell(why);
+        next.forEach(context::tell);
         over(why);
         return Optional.of(code);
     }
@@ -162,7 +206,7 @@ public final class DeployWait {
     private ExitCode timedOut() {
         String missing =
                 last.map(status -> awaited.view(status, expected).waitingFor()).orElse("");
-        printer.end();
+        countRepeats("");
         nameNodesBehind();
         String why = "timeout after " + Durations.brief(limit.orElse(Duration.ZERO)) + ": " + awaited.name()
                 + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);

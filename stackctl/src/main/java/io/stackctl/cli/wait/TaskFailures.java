@@ -1,0 +1,93 @@
+package io.stackctl.cli.wait;
+
+import io.stackctl.cli.progress.Limits;
+import io.stackctl.cli.progress.TaskDescriptions;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.Task;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Counts the task failures of a wait by service and cause, so that each cause is reported once. */
+final class TaskFailures {
+    /** How the status message of a rollout names the task that stopped it. */
+    private static final Pattern CULPRIT = Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
+
+    /** The IDs of tasks and containers, which make otherwise identical errors differ. */
+    private static final Pattern ID = Pattern.compile("\\b([0-9a-f]{64}|[0-9a-z]{25})\\b");
+
+    private final Map<Kind, Group> groups = new LinkedHashMap<>();
+
+    private record Kind(ServiceId service, String cause) {
+        static Kind of(Task task) {
+            return new Kind(
+                    task.spec().service(),
+                    ID.matcher(TaskDescriptions.cause(task)).replaceAll(""));
+        }
+    }
+
+    /** Identical failures. {@code service} is the name in progress output, which is empty for a single service. */
+    record Group(String service, Task first, int count) {
+        /** Such as {@code 3 tasks failed: exit 1}. */
+        String text() {
+            return count + (count == 1 ? " task failed: " : " tasks failed: ") + TaskDescriptions.cause(first);
+        }
+    }
+
+    /** Counts a failure, and returns whether to show it: only the first with each of a service's first few causes. */
+    boolean add(String service, Task task) {
+        var kind = Kind.of(task);
+        if (groups.computeIfPresent(kind, (_, same) -> new Group(service, same.first(), same.count() + 1)) != null) {
+            return false;
+        }
+        long causes = groups.keySet().stream()
+                .filter(other -> other.service().equals(kind.service()))
+                .count();
+        if (causes == Limits.FAILURES_OF_SERVICE) {
+            return false;
+        }
+        groups.put(kind, new Group(service, task, 1));
+        return true;
+    }
+
+    /** Replaces each task ID in a rollout's status message with that task's cause of failure, where it is known. */
+    String explain(String why, List<Task> tasks) {
+        return CULPRIT.matcher(why)
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        group(match, tasks).map(group -> ": " + group.text()).orElse(match.group())));
+    }
+
+    /** Returns the failures that the status message blames. */
+    List<Group> blamed(String why, List<Task> tasks) {
+        return CULPRIT.matcher(why)
+                .results()
+                .flatMap(match -> group(match, tasks).stream())
+                .toList();
+    }
+
+    private Optional<Group> group(MatchResult culprit, List<Task> tasks) {
+        return Stream.concat(all().stream().map(Group::first), tasks.stream())
+                .filter(task -> task.id().value().equals(culprit.group(1)))
+                .findFirst()
+                .filter(task -> !task.alive())
+                .map(task -> groups.getOrDefault(Kind.of(task), new Group("", task, 1)));
+    }
+
+    /** Returns the failures that occurred more than once and whose count {@code ending} does not already give. */
+    List<Group> repeated(String ending) {
+        return all().stream()
+                .filter(group -> group.count() > 1)
+                .filter(group ->
+                        !ending.contains(group.text()) && !ending.contains(group.count() + " tasks failed to start"))
+                .toList();
+    }
+
+    List<Group> all() {
+        return List.copyOf(groups.values());
+    }
+}

@@ -1,0 +1,153 @@
+package io.stackctl.cli;
+
+import static io.stackctl.cli.Samples.service;
+import static io.stackctl.cli.Samples.serving;
+import static io.stackctl.cli.Samples.status;
+import static io.stackctl.cli.Samples.task;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.StackRevision.Result;
+import io.stackctl.spec.Mode;
+import io.stackctl.view.StackPhase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what a user reads when tasks fail during a deploy. */
+class FailedDeployTest {
+    private static final Progress PAUSED = new Progress.Paused(
+            Progress.Direction.FORWARD,
+            "update paused due to failure or early termination of task new2",
+            Samples.START);
+
+    private final FakeCluster cluster = new FakeCluster();
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void writeFile() throws IOException {
+        Files.writeString(directory.resolve("stack.yml"), "services:\n  web:\n    image: app:2\n");
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private CommandRun deploy(String progress) {
+        return CommandRun.of(
+                cluster,
+                "deploy",
+                "--progress",
+                progress,
+                "-c",
+                directory.resolve("stack.yml").toString(),
+                "demo");
+    }
+
+    private static Samples.TaskBuilder crashed(int slot, int code) {
+        return task(slot, Phase.FAILED)
+                .id("new" + slot)
+                .version(2)
+                .desired(Desired.SHUTDOWN)
+                .failed("task: non-zero exit (" + code + ")", code, Duration.ofSeconds(slot));
+    }
+
+    /** Three old tasks still serve, and the new task of each slot has exited with the given code. */
+    private static ServiceState web(Progress progress, int... codes) {
+        var web = service("web").mode(new Mode.Replicated(3)).version(2).progress(progress);
+        for (int slot = 1; slot <= 3; slot++) {
+            web.task(serving(slot).born(50));
+        }
+        for (int slot = 1; slot <= codes.length; slot++) {
+            web.task(crashed(slot, codes[slot - 1]));
+        }
+        return web.build();
+    }
+
+    private void pausesAfter(int... codes) {
+        cluster.states.add(status(101, StackPhase.ROLLING, web(Progress.SETTLED)));
+        cluster.states.add(status(105, StackPhase.PAUSED, web(PAUSED, codes)));
+    }
+
+    @Test
+    void itEndsWithTheCauseItsCountAndTheNextCommands() {
+        cluster.revisions.addAll(List.of(Samples.revision(1, Result.SETTLED), Samples.revision(2, Result.PAUSED)));
+        pausesAfter(1, 1, 1);
+        var run = deploy("plain");
+        assertThat(run.code()).isEqualTo(4);
+        assertThat(run.err())
+                .containsOnlyOnce("FAILED")
+                .containsOnlyOnce("update paused")
+                .containsOnlyOnce("3 tasks failed")
+                .doesNotContain("new2")
+                .endsWith("""
+                        deploy of demo failed and was not rolled back: service web: update paused: 3 tasks failed: exit 1
+                        Show the logs with: stackctl logs demo_web
+                        Roll back with: stackctl rollback demo
+                        """);
+    }
+
+    @Test
+    void noRollbackIsSuggestedIfNoRevisionHasSettled() {
+        cluster.revisions.addAll(List.of(Samples.revision(1, Result.FAILED), Samples.revision(2, Result.PAUSED)));
+        pausesAfter(1, 1);
+        assertThat(deploy("plain").err()).endsWith("exit 1\nShow the logs with: stackctl logs demo_web\n");
+    }
+
+    @Test
+    void differentCausesAreCountedSeparately() {
+        pausesAfter(1, 137, 1);
+        assertThat(deploy("plain").err())
+                .containsSubsequence(
+                        "FAILED task 1 node-b: exit 1 after",
+                        "FAILED task 2 node-b: exit 137 after",
+                        "web: 2 tasks failed: exit 1\n",
+                        "update paused: 1 task failed: exit 137\n")
+                .doesNotContain("FAILED task 3");
+    }
+
+    @Test
+    void deployAndServicesShowTheSameCount() {
+        var restarting = service("web")
+                .mode(new Mode.Replicated(3))
+                .version(2)
+                .progress(PAUSED)
+                .task(serving(1).born(50))
+                .task(serving(2).born(50))
+                .task(serving(3).born(50))
+                .task(task(2, Phase.STARTING).version(2))
+                .build();
+        cluster.states.add(status(105, StackPhase.PAUSED, restarting));
+        cluster.services.clear();
+        cluster.services.add(restarting);
+        assertThat(CommandRun.of(cluster, "services", "--format", "{{.Replicas}}", "demo")
+                        .out())
+                .isEqualTo("3/3\n");
+        assertThat(deploy("tty").err()).contains(" web  3/3 paused (0 updated)\n");
+        assertThat(deploy("json").err()).contains("\"done\":2,\"wanted\":3,", "\"replicas\":\"3/3\"");
+    }
+
+    @Test
+    void aRemovalDoesNotAnnounceItsLimitLikeAnError() {
+        cluster.states.add(status(
+                101,
+                StackPhase.REMOVING,
+                service("web").removing().task(serving(1)).build()));
+        cluster.states.add(status(102, StackPhase.ABSENT));
+        assertThat(CommandRun.of(cluster, "rm", "demo").err())
+                .contains("waiting up to ")
+                .doesNotContain("timeout");
+    }
+}
