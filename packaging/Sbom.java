@@ -32,7 +32,10 @@ final class Sbom {
     public static void main(String[] arguments) throws IOException, NoSuchAlgorithmException {
         var sbom = new Sbom(Path.of(arguments[0]));
         for (var program : List.of("stackctl", "stackd")) {
-            sbom.rewrite(program);
+            // A client's tree has no daemon.
+            if (Files.exists(sbom.tree.resolve("jars/" + program + ".jar"))) {
+                sbom.rewrite(program);
+            }
         }
         sbom.requireAllListed();
     }
@@ -58,13 +61,16 @@ final class Sbom {
             component.findValues("license").forEach(licence -> ((ObjectNode) licence).remove("text"));
         }
         components.removeIf(component -> absent.contains(component.get("bom-ref")));
-        describeRuntime(components.addObject());
+        boolean hasRuntime = Files.isDirectory(tree.resolve("runtime"));
+        if (hasRuntime) {
+            describeRuntime(components.addObject());
+        }
 
         var itself = list.at("/metadata/component");
         setDigest(itself, tree.resolve("jars/" + program + ".jar"));
         for (var user : list.withArrayProperty("dependencies").removeIf(one -> absent.contains(one.get("ref")))) {
             var used = user.withArrayProperty("dependsOn").removeIf(absent::contains);
-            if (user.get("ref").equals(itself.get("bom-ref"))) {
+            if (hasRuntime && user.get("ref").equals(itself.get("bom-ref"))) {
                 used.add(RUNTIME);
             }
         }

@@ -68,6 +68,22 @@ tell_missing_caches() {
   [ "$(id -u)" = 0 ] || echo "run as root to create the caches for the daemon" >&2
 }
 
+# make_runtime MODULES TREE
+make_runtime() {
+  "$JAVA_HOME/bin/jlink" --add-modules "$1" --strip-debug --no-header-files --no-man-pages --output "$2/runtime"
+  # Each command that opens a socket reads this file, nearly all of which is comments. Java looks in all jars for providers that it names and this
+  # runtime lacks, and on the way makes those of BouncyCastle, which takes a daemon 0.15 s.
+  awk '
+    /^#/ || /^$/ { next }
+    /^security\.provider\.[0-9]+=/ {
+      sub(/^[^=]*=/, "")
+      if (!/^(XMLDSig|SunPCSC|JdkSASL|SunPKCS11)$/) print "security.provider." ++providers "=" $0
+      next
+    }
+    { print }' "$2/runtime/conf/security/java.security" > "$2/java.security"
+  mv "$2/java.security" "$2/runtime/conf/security/java.security"
+}
+
 # make_tree FOLDER
 make_tree() {
   tree=$1
@@ -84,18 +100,7 @@ make_tree() {
   "$JAVA_HOME/bin/java" packaging/PlatformJars.java "$(uname -m)" "$tree/jars/lib"
 
   echo "==> creating a minimal Java runtime from the $(du -sh "$JAVA_HOME" | cut -f 1) JDK"
-  "$JAVA_HOME/bin/jlink" --add-modules "$runtime_modules" --strip-debug --no-header-files --no-man-pages --output "$tree/runtime"
-  # Each command that opens a socket reads this file, nearly all of which is comments. Java looks in all jars for providers that it names and this
-  # runtime lacks, and on the way makes those of BouncyCastle, which takes a daemon 0.15 s.
-  awk '
-    /^#/ || /^$/ { next }
-    /^security\.provider\.[0-9]+=/ {
-      sub(/^[^=]*=/, "")
-      if (!/^(XMLDSig|SunPCSC|JdkSASL|SunPKCS11)$/) print "security.provider." ++providers "=" $0
-      next
-    }
-    { print }' "$tree/runtime/conf/security/java.security" > "$tree/java.security"
-  mv "$tree/java.security" "$tree/runtime/conf/security/java.security"
+  make_runtime "$runtime_modules" "$tree"
 
   "$tree/runtime/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$tree/jars/stackctl-launcher.jar" io.stackctl.cli.Manual \
     "$tree/help" "$tree/share/man/man1"

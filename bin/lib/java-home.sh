@@ -30,6 +30,8 @@ find_java_home() {
   for stackctl_java_home in \
     ${JAVA_HOME:+"$JAVA_HOME"} \
     /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /opt/* /opt/java/* /opt/jvm/* /usr/local/*jdk* /usr/local/sdkman/candidates/java/* \
+    /Library/Java/JavaVirtualMachines/*/Contents/Home ${HOME:+"$HOME"/Library/Java/JavaVirtualMachines/*/Contents/Home} \
+    /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
     ${SDKMAN_DIR:+"$SDKMAN_DIR"/candidates/java/*} \
     ${HOME:+"$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* "$HOME"/.asdf/installs/java/* "$HOME"/.local/share/mise/installs/java/*}; do
     [ -x "$stackctl_java_home/bin/$1" ] && java_is_new_enough "$stackctl_java_home" && return 0

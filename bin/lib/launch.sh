@@ -1,7 +1,7 @@
 # What the launchers of tool and daemon share. Sourced after stackctl_program, stackctl_jar and stackctl_options are set.
 #
 # An installed tree, made by ./package, has its own Java in runtime/ and all jars in jars/. In a clone the jars are where Maven puts them, and a
-# Java of the machine runs them.
+# Java of the machine runs them. The portable client archive has jars/ but no runtime.
 #
 # The process becomes java by exec: same process id, so signals and exit codes are java's own.
 #
@@ -31,7 +31,7 @@ stackctl_changed_by_shells() {
 # the launcher's jar alone, not with the jars that its manifest names: it would run the old classes of a jar that was built anew.
 stackctl_fits() {
   [ -r "$1" ] || return 1
-  [ "$stackctl_java_home" != "$stackctl_home/runtime" ] || return 0
+  [ "${stackctl_jar%/*}" != "$stackctl_home/jars" ] || return 0
   for stackctl_newer in "${stackctl_jar%/*}"/*.jar "${stackctl_jar%/*}"/lib/*.jar; do
     [ "$stackctl_newer" -nt "$1" ] && return 1
   done
@@ -64,6 +64,7 @@ stackctl_launch() {
     stackctl_jar=$stackctl_home/jars/$stackctl_program-launcher.jar
     stackctl_java_home=$stackctl_home/runtime
   else
+    [ ! -d "$stackctl_home/jars" ] || stackctl_jar=$stackctl_home/jars/$stackctl_program-launcher.jar
     [ -r "$stackctl_jar" ] ||
       stackctl_fail "is not built yet ($stackctl_jar is missing): run ./quickstart, or mvn -DskipTests package, in $stackctl_home"
     . "$stackctl_home/bin/lib/java-home.sh"

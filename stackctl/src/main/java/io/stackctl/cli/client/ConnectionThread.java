@@ -2,7 +2,6 @@ package io.stackctl.cli.client;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +17,8 @@ final class ConnectionThread implements AutoCloseable {
 
     /** Starts the thread on first use. */
     synchronized EventLoopGroup group() {
-        var started = group.orElseGet(() ->
-                new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(NAME, true), EpollIoHandler.newFactory()));
+        var started = group.orElseGet(
+                () -> new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(NAME, true), Transport.handlers()));
         group = Optional.of(started);
         return started;
     }

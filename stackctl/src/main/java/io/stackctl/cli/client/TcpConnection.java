@@ -4,7 +4,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.stackctl.cli.client.ClusterException.Reason;
@@ -67,7 +66,7 @@ final class TcpConnection {
                     .trustManager(new ManagerTrust(host, own.cluster(), own.roots()))
                     .build();
             return NettyChannelBuilder.forAddress(host.host(), host.port())
-                    .channelType(EpollSocketChannel.class)
+                    .channelType(Transport.tcpChannel())
                     .eventLoopGroup(thread.group())
                     .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Limits.TCP_CONNECT.toMillis())
                     .keepAliveTime(Limits.KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)

@@ -2,8 +2,6 @@ package io.stackctl.cli.client;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
-import io.netty.channel.epoll.EpollDomainSocketChannel;
-import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.stackctl.cli.local.LocalChannel;
@@ -84,9 +82,8 @@ final class UnixConnection {
 
     static ManagedChannel open(HostAddress.Unix host, ConnectionThread thread) {
         silence();
-        return NettyChannelBuilder.forAddress(
-                        new DomainSocketAddress(host.socket().toFile()))
-                .channelType(EpollDomainSocketChannel.class)
+        return NettyChannelBuilder.forAddress(Transport.unixAddress(host.socket()))
+                .channelType(Transport.unixChannel())
                 .eventLoopGroup(thread.group())
                 .overrideAuthority("localhost")
                 .usePlaintext()

@@ -4,12 +4,9 @@ import io.stackctl.template.TerminalText;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -46,24 +43,13 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
                         StandardCharsets.UTF_8),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
                 new FileInputStream(FileDescriptor.in),
-                isTerminal(1),
-                isTerminal(2));
-    }
-
-    /** Reads the descriptor's target from /proc, which avoids a native call to isatty. */
-    private static boolean isTerminal(int descriptor) {
-        try {
-            String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
-                    .toString();
-            return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
-        } catch (IOException closed) {
-            return false;
-        }
+                TerminalDetection.isTerminal(1),
+                TerminalDetection.isTerminal(2));
     }
 
     /** Whether stdin is a terminal. */
     public boolean inIsTerminal() {
-        return in instanceof FileInputStream && isTerminal(0);
+        return in instanceof FileInputStream && TerminalDetection.isTerminal(0);
     }
 
     /** Prompts for input without echo; empty if there is no terminal. */
