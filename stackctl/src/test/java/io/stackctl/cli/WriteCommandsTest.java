@@ -190,10 +190,11 @@ class WriteCommandsTest {
                 Samples.START,
                 Optional.empty()));
         var run = CommandRun.of(cluster, "service", "update", "-q", "--image", "app:2", "web");
-        assertThat(run.err())
-                .endsWith("update of service web failed and was not rolled back: service web: task ended early\n"
-                        + "Show the tasks with: stackctl service ps web\n"
-                        + "Roll back with: stackctl service rollback web\n");
+        assertThat(run.err()).endsWith("""
+                update of service web failed and was not rolled back: service web: task ended early
+                Show the tasks with: stackctl service ps web
+                Roll back with: stackctl service rollback web
+                """);
         assertThat(run.code()).isEqualTo(4);
     }
 
