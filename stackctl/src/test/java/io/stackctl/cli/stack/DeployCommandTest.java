@@ -137,8 +137,10 @@ class DeployCommandTest {
         var run = deploy();
         assertThat(run.err())
                 .contains("FAILED task 2 node-b: exit 1 after 2.3s", "| panic: missing REDIS_URL")
-                .endsWith("deploy of demo failed and was rolled back: service web: 1 of 2 tasks failed\n"
-                        + "Show the logs with: stackctl logs demo_web\n");
+                .endsWith("""
+                deploy of demo failed and was rolled back: service web: 1 of 2 tasks failed
+                Show the logs with: stackctl logs demo_web
+                """);
         assertThat(run.code()).isEqualTo(3);
     }
 
