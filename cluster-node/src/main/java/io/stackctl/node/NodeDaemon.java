@@ -1,6 +1,7 @@
 package io.stackctl.node;
 
 import io.grpc.ManagedChannel;
+import io.stackctl.node.control.access.CallAuthorizer;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.engine.DockerRuntime;
@@ -49,7 +50,10 @@ public final class NodeDaemon implements AutoCloseable {
         this.current = new CurrentMembership(config, engines, keys, loops, this::dial, this::serveRemotely, fatal);
         this.operations = new MembershipOperations(config, engines, keys, loops, this::dial, current);
         this.server = LocalServer.start(
-                config.socket(), loops, new DaemonService(operations, config.dataDirectory()), current.services());
+                config.socket(),
+                loops,
+                CallAuthorizer.guard(new DaemonService(operations, config.dataDirectory())),
+                current.services());
         this.api = new ApiState(current.ready(), current::get, current::locked, current.departures()::problem)
                 .serve(config, loops, server);
         this.signs = DaemonMonitoring.start(config, loops, new DaemonMetricsSource(loops, current));

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
  * @param networks the IDs of the stack's networks; likewise {@code secrets} and {@code configs}
  * @param onFailure overrides each service's update failure action; empty if the user did not specify it
  * @param rest present while the services are unchanged because pre-deploy commands must run first
+ * @param caller the identity that the manager verified; empty for an automatic rollback, and before log format 7
  */
 public record StackRevision(
         long number,
@@ -31,7 +32,8 @@ public record StackRevision(
         List<ConfigId> configs,
         Result result,
         Optional<OnFailure> onFailure,
-        Optional<Rest> rest) {
+        Optional<Rest> rest,
+        String caller) {
     /**
      * How the services are updated after the pre-deploy commands. {@code canary} is the canary size; empty to update
      * all tasks.
@@ -62,6 +64,38 @@ public record StackRevision(
         networks = List.copyOf(networks);
         secrets = List.copyOf(secrets);
         configs = List.copyOf(configs);
+    }
+
+    /** Creates a revision without a verified caller. */
+    public StackRevision(
+            long number,
+            Instant at,
+            String author,
+            String message,
+            Optional<String> gitRevision,
+            Optional<Long> restores,
+            SortedMap<String, SpecKey> services,
+            List<NetworkId> networks,
+            List<SecretId> secrets,
+            List<ConfigId> configs,
+            Result result,
+            Optional<OnFailure> onFailure,
+            Optional<Rest> rest) {
+        this(
+                number,
+                at,
+                author,
+                message,
+                gitRevision,
+                restores,
+                services,
+                networks,
+                secrets,
+                configs,
+                result,
+                onFailure,
+                rest,
+                "");
     }
 
     /** Creates a revision without pre-deploy commands. */
@@ -101,6 +135,10 @@ public record StackRevision(
 
     public StackRevision with(Result other) {
         return copy(copy -> copy.result = other);
+    }
+
+    public StackRevision withCaller(String other) {
+        return copy(copy -> copy.caller = other);
     }
 
     public StackRevision withServices(SortedMap<String, SpecKey> others) {
@@ -150,6 +188,7 @@ public record StackRevision(
         Result result = result();
         Optional<OnFailure> onFailure = onFailure();
         Optional<Rest> rest = rest();
+        String caller = caller();
 
         StackRevision build() {
             return new StackRevision(
@@ -165,7 +204,8 @@ public record StackRevision(
                     configs,
                     result,
                     onFailure,
-                    rest);
+                    rest,
+                    caller);
         }
     }
 }

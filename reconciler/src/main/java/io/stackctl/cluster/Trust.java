@@ -45,7 +45,16 @@ public record Trust(
      * @param root the hex digest of the root certificate that it chains to; it becomes invalid when that root is
      *     replaced
      */
-    public record Client(ClientId id, String name, Instant issuedAt, Instant expires, String root) {}
+    public record Client(ClientId id, String name, Instant issuedAt, Instant expires, String root, Grant grant) {
+        /** An admin's certificate. */
+        public Client(ClientId id, String name, Instant issuedAt, Instant expires, String root) {
+            this(id, name, issuedAt, expires, root, Grant.ADMIN);
+        }
+
+        public Client withGrant(Grant other) {
+            return new Client(id, name, issuedAt, expires, root, other);
+        }
+    }
 
     /** An external CA that uses the CFSSL protocol. {@code root} is the root certificate that it signs for, as PEM. */
     public record External(String url, String root) {}

@@ -10,6 +10,7 @@ import java.time.Instant;
  * @param action what happened, such as {@code deploy} or {@code failed}
  * @param stack empty if the event concerns no stack; likewise {@code service} and {@code node}, which is a hostname
  * @param message who caused the event and why, if known
+ * @param caller the verified identity whose request caused the event; empty if there is none
  */
 public record ClusterEvent(
         Revision revision,
@@ -22,7 +23,24 @@ public record ClusterEvent(
         String stack,
         String service,
         String node,
-        String message) {
+        String message,
+        String caller) {
+    /** An event without a caller. */
+    public ClusterEvent(
+            Revision revision,
+            int ordinal,
+            Instant at,
+            Kind type,
+            String action,
+            String id,
+            String name,
+            String stack,
+            String service,
+            String node,
+            String message) {
+        this(revision, ordinal, at, type, action, id, name, stack, service, node, message, "");
+    }
+
     /** The type of object that the event concerns. */
     public enum Kind {
         STACK,

@@ -5,10 +5,11 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Lag;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Quarantine;
-import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.Workload;
 import io.stackctl.event.ClusterEvent.Kind;
 import java.time.Instant;
@@ -26,6 +27,9 @@ public final class ClusterEvents {
     private final TreeSet<String> compared = new TreeSet<>();
     private final List<ClusterEvent> events = new ArrayList<>();
 
+    /** Who requested the change that is being examined. */
+    private String caller = "";
+
     private ClusterEvents(ClusterState before, ClusterState after, Instant at) {
         this.before = before;
         this.after = after;
@@ -35,6 +39,16 @@ public final class ClusterEvents {
     public static List<ClusterEvent> of(ClusterState before, ClusterState after, Instant at, List<Change> changes) {
         var events = new ClusterEvents(before, after, at);
         changes.forEach(events::look);
+        return List.copyOf(events.events);
+    }
+
+    /** Also attributes each event to the caller who requested its change. */
+    public static List<ClusterEvent> of(ClusterState before, ClusterState after, Transaction transaction) {
+        var events = new ClusterEvents(before, after, transaction.at());
+        for (int i = 0; i < transaction.changes().size(); i++) {
+            events.caller = transaction.caller(i);
+            events.look(transaction.changes().get(i));
+        }
         return List.copyOf(events.events);
     }
 
@@ -56,25 +70,34 @@ public final class ClusterEvents {
                         Kind.NETWORK,
                         network.id().value(),
                         network.name(),
+                        OwningStack.of(after, network),
                         before.networks().contains(network.id()));
             case Change.RemoveNetwork(var id) ->
-                before.networks().get(id).ifPresent(it -> removed(Kind.NETWORK, id.value(), it.name()));
+                before.networks()
+                        .get(id)
+                        .ifPresent(it -> removed(Kind.NETWORK, id.value(), it.name(), OwningStack.of(before, it)));
             case Change.PutSecret(var secret) ->
                 made(
                         Kind.SECRET,
                         secret.id().value(),
                         secret.name(),
+                        OwningStack.of(after, secret),
                         before.secrets().contains(secret.id()));
             case Change.RemoveSecret(var id) ->
-                before.secrets().get(id).ifPresent(it -> removed(Kind.SECRET, id.value(), it.name()));
+                before.secrets()
+                        .get(id)
+                        .ifPresent(it -> removed(Kind.SECRET, id.value(), it.name(), OwningStack.of(before, it)));
             case Change.PutConfig(var config) ->
                 made(
                         Kind.CONFIG,
                         config.id().value(),
                         config.name(),
+                        OwningStack.of(after, config),
                         before.configs().contains(config.id()));
             case Change.RemoveConfig(var id) ->
-                before.configs().get(id).ifPresent(it -> removed(Kind.CONFIG, id.value(), it.name()));
+                before.configs()
+                        .get(id)
+                        .ifPresent(it -> removed(Kind.CONFIG, id.value(), it.name(), OwningStack.of(before, it)));
             case Change.PutQuarantine(var quarantine) -> quarantine(quarantine.workload());
             case Change.RemoveQuarantine(var workload) -> quarantine(workload);
             case Change.NoteUse(var task, var use, var user) -> TaskEvents.used(this, task, use, user);
@@ -121,22 +144,21 @@ public final class ClusterEvents {
                 place.stack(),
                 place.service(),
                 place.node(),
-                message));
+                message,
+                caller));
     }
 
     /** The stack, service and node that an event relates to. Each is an empty string if it does not apply. */
-    record Place(String stack, String service, String node) {
-        static final Place NONE = new Place("", "", "");
-    }
+    record Place(String stack, String service, String node) {}
 
-    private void made(Kind type, String id, String name, boolean was) {
+    private void made(Kind type, String id, String name, String stack, boolean was) {
         if (!was && first(type.name(), id)) {
-            add(type, "create", id, name, Place.NONE, "");
+            add(type, "create", id, name, new Place(stack, "", ""), "");
         }
     }
 
-    private void removed(Kind type, String id, String name) {
-        add(type, "remove", id, name, Place.NONE, "");
+    private void removed(Kind type, String id, String name, String stack) {
+        add(type, "remove", id, name, new Place(stack, "", ""), "");
     }
 
     private void quarantine(Workload workload) {
@@ -207,14 +229,6 @@ public final class ClusterEvents {
     private void tell(Node node, String action, String message) {
         var name = node.description().hostname();
         add(Kind.NODE, action, node.id().value(), name, new Place("", "", name), message);
-    }
-
-    /** The name of the service's stack; empty for a standalone service. */
-    static String stackOf(ClusterState state, Service service) {
-        return service.stack()
-                .flatMap(id -> state.stacks().get(id))
-                .map(stack -> stack.name())
-                .orElse("");
     }
 
     static String word(Enum<?> constant) {

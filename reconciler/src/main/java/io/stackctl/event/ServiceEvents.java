@@ -1,6 +1,7 @@
 package io.stackctl.event;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
@@ -73,7 +74,7 @@ final class ServiceEvents {
     }
 
     private static void tell(ClusterEvents events, ClusterState state, Service service, String action, String message) {
-        var place = new Place(ClusterEvents.stackOf(state, service), service.name(), "");
+        var place = new Place(OwningStack.of(state, service), service.name(), "");
         events.add(Kind.SERVICE, action, service.id().value(), service.name(), place, message);
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.event;
 
+import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
@@ -35,7 +36,7 @@ final class TaskEvents {
     private static void tell(ClusterEvents events, Task task, String action, String message) {
         events.after().services().get(task.service()).ifPresent(service -> {
             var node = ClusterEvents.hostname(events.after(), task.node());
-            var place = new Place(ClusterEvents.stackOf(events.after(), service), service.name(), node);
+            var place = new Place(OwningStack.of(events.after(), service), service.name(), node);
             var name = service.name() + "." + task.slot().suffix();
             events.add(Kind.TASK, action, task.id().value(), name, place, message);
         });

@@ -8,6 +8,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.control.access.CallAuthorizer;
 import io.stackctl.node.control.api.ControlService;
 import io.stackctl.node.control.api.Diagnosis;
 import io.stackctl.node.control.api.ImageDigests;
@@ -191,7 +192,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     private BindableService forwarded(BindableService service) {
-        return () -> ServerInterceptors.intercept(service, forwarding);
+        return () -> ServerInterceptors.intercept(CallAuthorizer.guard(service, publisher::state), forwarding);
     }
 
     /** Registers the services for remote callers. */

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.control.ControlPlane;
+import io.stackctl.node.control.access.CallAuthorizer;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.trust.Access;
@@ -76,7 +77,7 @@ public final class NodeEndpoint implements AutoCloseable {
 
     /** Serves an operator service once the port is open. */
     public void alsoServe(BindableService service) {
-        var _ = port.thenAccept(opened -> opened.serve(service, Access.OPERATOR));
+        var _ = port.thenAccept(opened -> opened.serve(CallAuthorizer.guard(service), Access.OPERATOR));
     }
 
     /** Waits until the port is open. Returns false on timeout. */

@@ -19,7 +19,6 @@ import io.stackctl.wire.MetadataLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -59,11 +58,13 @@ public final class LocalServer implements AutoCloseable {
                     .keepAliveTimeout(Limits.CLIENT_ANSWER.toSeconds(), TimeUnit.SECONDS)
                     .executor(calls)
                     .intercept(Caller.local())
+                    .protocolNegotiator(LocalCallers.negotiator())
+                    .intercept(new LocalCallers())
                     .addService(always)
                     .fallbackHandlerRegistry(switched)
                     .build()
                     .start();
-            Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
+            SocketPermissions.apply(socket);
             return new LocalServer(socket, lock, loops, server, calls);
         } catch (IOException e) {
             calls.shutdownNow();
@@ -79,7 +80,7 @@ public final class LocalServer implements AutoCloseable {
                 .eventLoopGroup(loops.group())
                 .maxInboundMessageSize(Limits.MESSAGE_BYTES)
                 .maxInboundMetadataSize(MetadataLimit.BYTES)
-                .intercept(MetadataLimit.told())
+                .intercept(MetadataLimit.told(), LocalCallers.onBehalf())
                 .usePlaintext()
                 .build();
     }

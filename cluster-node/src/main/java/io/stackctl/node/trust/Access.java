@@ -8,7 +8,7 @@ public enum Access {
     MEMBER,
     /**
      * A node that is a manager in both its certificate and the state, or an operator whose client certificate is in the
-     * state. Grants the same access as a manager's local socket.
+     * state. The client's role then decides which calls it may make.
      */
     OPERATOR,
     /**

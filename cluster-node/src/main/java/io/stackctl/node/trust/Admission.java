@@ -63,6 +63,9 @@ final class Admission {
         // closed.
         address.ifPresent(from -> connections.belongs(from, holder, expires));
         var caller = caller(holder, certificate.get(), address);
+        if (caller instanceof Caller.Client client) {
+            address.ifPresent(from -> connections.granted(from, client.grant()));
+        }
         boolean manages = caller instanceof Caller.Member member && member.role() == Node.Role.MANAGER;
         // Check again after registering, so that a concurrent demotion is either seen here or closes the connection.
         return manages && address.map(connections::manages).orElse(false)
@@ -125,7 +128,7 @@ final class Admission {
                     Status.UNAUTHENTICATED,
                     "the certificate of " + described(operator) + " expired at " + client.expires());
         }
-        return new Caller.Client(client.id(), client.name(), host);
+        return new Caller.Client(client.id(), client.name(), host, client.grant());
     }
 
     /** Returns the issue time according to the issuing manager's clock. */
@@ -138,6 +141,20 @@ final class Admission {
             throw refused(Status.PERMISSION_DENIED, "Permission denied: node " + subject.node() + " is not a manager");
         }
         return new Caller.Member(subject.node(), Node.Role.MANAGER, host);
+    }
+
+    /** Logs a refused client. Nodes are left out, because they retry continuously and log the reason themselves. */
+    static void logRefusal(Optional<X509Certificate> certificate, String what, StatusException refusal) {
+        try {
+            if (certificate.isPresent() && CertificateHolder.of(certificate.get()) instanceof Operator operator) {
+                AuditLog.refused(
+                        described(operator),
+                        what,
+                        String.valueOf(refusal.getStatus().getDescription()));
+            }
+        } catch (TrustException unnamed) {
+            AuditLog.refused("an unknown certificate", what, String.valueOf(unnamed.getMessage()));
+        }
     }
 
     private static String described(CertificateHolder holder) {

@@ -27,6 +27,7 @@ final class AuthorizationInterceptor implements ServerInterceptor {
             var caller = admission.admitted(certificate(call), address(call));
             return Contexts.interceptCall(Context.current().withValue(Caller.KEY, caller), call, headers, next);
         } catch (StatusException e) {
+            Admission.logRefusal(certificate(call), call.getMethodDescriptor().getFullMethodName(), e);
             var trailers = e.getTrailers();
             call.close(e.getStatus(), trailers == null ? new Metadata() : trailers);
             return new ServerCall.Listener<>() {};

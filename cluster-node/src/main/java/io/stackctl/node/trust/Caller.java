@@ -9,12 +9,13 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClientId;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 
 /** The identity of a caller. */
 public sealed interface Caller {
-    /** A process that can open the daemon's local socket: root, or this node's agent. */
+    /** A process that can open the daemon's local socket: root, a member of the docker group, or this daemon. */
     record Local() implements Caller {}
 
     /**
@@ -26,7 +27,7 @@ public sealed interface Caller {
     record Member(NodeId node, Node.Role role, String host) implements Caller {}
 
     /** An operator, identified by a client certificate. {@code name} is the certificate's display name. */
-    record Client(ClientId id, String name, String host) implements Caller {}
+    record Client(ClientId id, String name, String host, Grant grant) implements Caller {}
 
     /** A caller without a certificate, or whose certificate is not checked. */
     record Anonymous(String host) implements Caller {}
@@ -45,7 +46,7 @@ public sealed interface Caller {
         return switch (caller) {
             case Local() -> "";
             case Member(var _, var _, var host) -> host;
-            case Client(var _, var _, var host) -> host;
+            case Client client -> client.host();
             case Anonymous(var host) -> host;
         };
     }

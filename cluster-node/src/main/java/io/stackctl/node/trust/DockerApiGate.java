@@ -1,5 +1,6 @@
 package io.stackctl.node.trust;
 
+import io.grpc.Status;
 import io.grpc.StatusException;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -92,13 +93,26 @@ public final class DockerApiGate {
     }
 
     /**
-     * Authorizes the client again before each request.
+     * Authorizes the client again before each request, and returns its name. Only admins pass, because requests can reach
+     * the engine, which has no roles.
      *
      * @throws StatusException if the client is not authorized
      */
-    public void check(Channel connection) throws StatusException {
-        var session = connection.pipeline().get(SslHandler.class).engine().getSession();
-        var _ = admission.admitted(Admission.certificate(session), Optional.of(connection.remoteAddress()));
+    public String check(Channel connection) throws StatusException {
+        var certificate = Admission.certificate(
+                connection.pipeline().get(SslHandler.class).engine().getSession());
+        try {
+            var principal = Principal.of(admission.admitted(certificate, Optional.of(connection.remoteAddress())));
+            if (!principal.grant().isAdmin()) {
+                throw Status.PERMISSION_DENIED
+                        .withDescription(principal.denied("but the Docker API needs role admin"))
+                        .asException();
+            }
+            return principal.name();
+        } catch (StatusException refused) {
+            Admission.logRefusal(certificate, "a Docker API request", refused);
+            throw refused;
+        }
     }
 
     /** Closes the connections of clients that the state no longer authorizes. */

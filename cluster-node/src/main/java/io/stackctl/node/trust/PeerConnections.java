@@ -4,11 +4,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import java.net.SocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -25,8 +27,11 @@ final class PeerConnections {
     /** Connections on which a caller was authorized as a manager and may still be served as a manager. */
     private final Set<SocketAddress> managing = ConcurrentHashMap.newKeySet();
 
+    /** The grant under which each client connection's first call was authorized. */
+    private final ConcurrentMap<SocketAddress, Grant> grants = new ConcurrentHashMap<>();
+
     private record Owner(CertificateHolder holder, Instant expires) {
-        boolean standsIn(ClusterState state, Instant now, boolean managing) {
+        boolean standsIn(ClusterState state, Instant now, boolean managing, Optional<Grant> granted) {
             return now.isBefore(expires)
                     && switch (holder) {
                         case Subject subject ->
@@ -36,6 +41,8 @@ final class PeerConnections {
                             state.trust()
                                     .flatMap(trust -> trust.client(operator.id()))
                                     .filter(client -> now.isBefore(client.expires()))
+                                    .filter(client ->
+                                            granted.map(client.grant()::equals).orElse(true))
                                     .isPresent();
                         case DockerApiServerSubject _ -> false;
                     };
@@ -65,12 +72,20 @@ final class PeerConnections {
             open.remove(address, connection);
             owners.remove(address);
             managing.remove(address);
+            grants.remove(address);
         });
     }
 
     void belongs(SocketAddress address, CertificateHolder owner, Instant expires) {
         if (open.containsKey(address)) {
             owners.put(address, new Owner(owner, expires));
+        }
+    }
+
+    /** Records a client's grant. If it changes, the connection is closed, so that no stream outlives its authorization. */
+    void granted(SocketAddress address, Grant grant) {
+        if (open.containsKey(address)) {
+            grants.putIfAbsent(address, grant);
         }
     }
 
@@ -90,7 +105,13 @@ final class PeerConnections {
         }
         for (Map.Entry<SocketAddress, Owner> entry : new ArrayList<>(owners.entrySet())) {
             var connection = open.get(entry.getKey());
-            if (connection != null && !entry.getValue().standsIn(state, now, managing.contains(entry.getKey()))) {
+            if (connection != null
+                    && !entry.getValue()
+                            .standsIn(
+                                    state,
+                                    now,
+                                    managing.contains(entry.getKey()),
+                                    Optional.ofNullable(grants.get(entry.getKey())))) {
                 end(connection);
             }
         }

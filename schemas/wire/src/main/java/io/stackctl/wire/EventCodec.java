@@ -26,6 +26,7 @@ public final class EventCodec {
                 .setService(event.service())
                 .setNode(event.node())
                 .setMessage(event.message())
+                .setCaller(event.caller())
                 .build();
     }
 
@@ -41,6 +42,7 @@ public final class EventCodec {
                 message.getStack(),
                 message.getService(),
                 message.getNode(),
-                message.getMessage());
+                message.getMessage(),
+                message.getCaller());
     }
 }

@@ -64,6 +64,7 @@ public final class StackCodec {
                 .setAt(Scalars.toMessage(revision.at()))
                 .setAuthor(revision.author())
                 .setMessage(revision.message())
+                .setCaller(revision.caller())
                 .setResult(RESULT.toMessage(revision.result()));
         revision.gitRevision().ifPresent(message::setGitRevision);
         revision.restores().ifPresent(message::setRestores);
@@ -97,7 +98,8 @@ public final class StackCodec {
                 Decoding.each(message.getConfigsList(), ConfigId::new),
                 RESULT.fromMessage(message.getResult()),
                 onFailure(message.getOnFailure()),
-                Decoding.when(message.hasRest(), message.getRest(), StackCodec::rest));
+                Decoding.when(message.hasRest(), message.getRest(), StackCodec::rest),
+                message.getCaller());
     }
 
     private static StackRestMessage toMessage(StackRevision.Rest rest) {

@@ -3,6 +3,7 @@ package io.stackctl.wire;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Transaction;
+import io.stackctl.wire.proto.OriginMessage;
 import io.stackctl.wire.proto.TransactionMessage;
 
 /** Converts transactions, the contents of Raft log entries, to and from messages. */
@@ -24,6 +25,12 @@ public final class TransactionCodec {
                 .setReason(transaction.reason());
         transaction.answers().forEach(request -> message.addAnswers(request.value()));
         transaction.changes().forEach(change -> message.addChanges(ChangeCodec.toMessage(change)));
+        transaction
+                .origins()
+                .forEach(origin -> message.addOrigins(OriginMessage.newBuilder()
+                        .setCaller(origin.caller())
+                        .setFirst(origin.first())
+                        .setCount(origin.count())));
         return message.build();
     }
 
@@ -37,6 +44,9 @@ public final class TransactionCodec {
                 Scalars.fromMessage(message.getAt()),
                 message.getReason(),
                 Decoding.each(message.getAnswersList(), RequestId::new),
-                Decoding.each(message.getChangesList(), ChangeCodec::read));
+                Decoding.each(message.getChangesList(), ChangeCodec::read),
+                Decoding.each(
+                        message.getOriginsList(),
+                        origin -> new Transaction.Origin(origin.getCaller(), origin.getFirst(), origin.getCount())));
     }
 }

@@ -1,15 +1,21 @@
 package io.stackctl.wire;
 
 import io.stackctl.cluster.ClientId;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.wire.proto.ClientCertificateMessage;
+import io.stackctl.wire.proto.ClientRoleMessage;
 import io.stackctl.wire.proto.ExternalAuthorityMessage;
+import io.stackctl.wire.proto.GrantMessage;
 import io.stackctl.wire.proto.RotationMessage;
 import io.stackctl.wire.proto.TrustMessage;
 
 /** Converts the cluster's root certificate and join token secrets to and from their Raft log messages. */
 public final class TrustCodec {
+    private static final EnumTable<Grant.Role, ClientRoleMessage> ROLES =
+            EnumTable.of(Grant.Role.class, ClientRoleMessage.class, "CLIENT_ROLE_");
+
     private TrustCodec() {}
 
     static TrustMessage toMessage(Trust trust) {
@@ -38,13 +44,28 @@ public final class TrustCodec {
     }
 
     public static ClientCertificateMessage toMessage(Trust.Client client) {
-        return ClientCertificateMessage.newBuilder()
+        var message = ClientCertificateMessage.newBuilder()
                 .setId(client.id().value())
                 .setName(client.name())
                 .setIssuedAt(Scalars.toMessage(client.issuedAt()))
                 .setExpires(Scalars.toMessage(client.expires()))
-                .setRoot(client.root())
+                .setRoot(client.root());
+        if (!client.grant().equals(Grant.ADMIN)) {
+            message.setGrant(toMessage(client.grant()));
+        }
+        return message.build();
+    }
+
+    public static GrantMessage toMessage(Grant grant) {
+        return GrantMessage.newBuilder()
+                .setRole(ROLES.toMessage(grant.role()))
+                .addAllStacks(grant.stacks())
+                .addAllAllowances(grant.allowances())
                 .build();
+    }
+
+    public static Grant grant(GrantMessage message) throws DecodeException {
+        return new Grant(ROLES.fromMessage(message.getRole()), message.getStacksList(), message.getAllowancesList());
     }
 
     public static Trust.Client client(ClientCertificateMessage message) throws DecodeException {
@@ -53,7 +74,8 @@ public final class TrustCodec {
                 message.getName(),
                 Scalars.fromMessage(message.getIssuedAt()),
                 Scalars.fromMessage(message.getExpires()),
-                message.getRoot());
+                message.getRoot(),
+                message.hasGrant() ? grant(message.getGrant()) : Grant.ADMIN);
     }
 
     private static RotationMessage toMessage(Trust.Rotation rotation) {

@@ -100,7 +100,12 @@ class CodecRoundTripTest {
             kindsOfChange().forEach(kind -> changes.add((Change) records.next(kind)));
             collect(
                     TransactionCodec.toMessage(new Transaction(
-                            new Revision(1), Instant.MAX, "reason", List.of(new RequestId("a")), changes)),
+                            new Revision(1),
+                            Instant.MAX,
+                            "reason",
+                            List.of(new RequestId("a")),
+                            changes,
+                            List.of(records.next(Transaction.Origin.class)))),
                     written);
         }
         var declared = new TreeSet<String>();

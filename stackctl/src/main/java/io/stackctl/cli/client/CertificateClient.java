@@ -2,6 +2,7 @@ package io.stackctl.cli.client;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Trust;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.TrustCodec;
@@ -11,6 +12,7 @@ import io.stackctl.wire.proto.IssueClientCertificateReply;
 import io.stackctl.wire.proto.IssueClientCertificateRequest;
 import io.stackctl.wire.proto.ListClientCertificatesRequest;
 import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.UpdateClientCertificatesRequest;
 import io.stackctl.wire.tls.PemBlock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +20,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Issues, lists and revokes client certificates. Calls behave as in {@link ClusterClient}. */
+/** Issues, lists, updates and revokes client certificates. Calls behave as in {@link ClusterClient}. */
 public final class CertificateClient {
     private final Channel channel;
 
@@ -76,7 +78,9 @@ public final class CertificateClient {
             var client = TrustCodec.client(reply.getClient());
             var heading = "Client certificate " + client.name() + " (" + client.id() + ") of swarm "
                     + reply.getClusterId() + ", valid until " + client.expires()
-                    + ". This file grants full control of the swarm: protect it like a root SSH key.";
+                    + (client.grant().isAdmin()
+                            ? ". This file grants full control of the swarm: protect it like a root SSH key."
+                            : ". It was issued with " + client.grant().text() + ": protect it like a password.");
             return new Issued(
                     client,
                     reply.getClusterId(),
@@ -86,6 +90,16 @@ public final class CertificateClient {
 
     public Issued issue(String name, Duration life) throws ClusterException, InterruptedException {
         return issue(new CertificateRequest(name, life));
+    }
+
+    public Issued issue(String name, Duration life, Grant grant) throws ClusterException, InterruptedException {
+        if (grant.isAdmin()) {
+            return issue(name, life);
+        }
+        var wish = new CertificateRequest(name, life);
+        var request =
+                wish.message().toBuilder().setGrant(TrustCodec.toMessage(grant)).build();
+        return Calls.retried(() -> wish.issued(control().issueScopedClientCertificate(request)));
     }
 
     public Issued issue(CertificateRequest wish) throws ClusterException, InterruptedException {
@@ -116,6 +130,17 @@ public final class CertificateClient {
                 .addAllNamesOrIds(namesOrIds)
                 .build();
         return ResponseMessages.removals(Calls.retried(() -> control().revokeClientCertificates(request)));
+    }
+
+    /** Replaces the grant of certificates. Returns one result per name. */
+    public List<Responses.RemovedContent> update(List<String> namesOrIds, Grant grant)
+            throws ClusterException, InterruptedException {
+        var request = UpdateClientCertificatesRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .addAllNamesOrIds(namesOrIds)
+                .setGrant(TrustCodec.toMessage(grant))
+                .build();
+        return ResponseMessages.removals(Calls.retried(() -> control().updateClientCertificates(request)));
     }
 
     private ControlGrpc.ControlBlockingStub control() {

@@ -10,7 +10,7 @@ import java.util.List;
 /** Rows of {@code stackctl swarm client ls}. */
 public final class ClientRows {
     public static final Layout LAYOUT = Layout.of(
-            "{{.ID}}\t{{.Name}}\t{{.CreatedAt}}\t{{.Holds}}",
+            "{{.ID}}\t{{.Name}}\t{{.CreatedAt}}\t{{.Holds}}\t{{.Role}}\t{{.Stacks}}",
             "{{.ID}}",
             "id: {{.ID}}\nname: {{.Name}}\nexpires: {{.ExpiresAt}}",
             "ID",
@@ -22,7 +22,13 @@ public final class ClientRows {
             "Holds",
             "HOLDS",
             "ExpiresAt",
-            "EXPIRES");
+            "EXPIRES",
+            "Role",
+            "ROLE",
+            "Stacks",
+            "STACKS",
+            "Allow",
+            "ALLOW");
 
     private ClientRows() {}
 
@@ -35,6 +41,9 @@ public final class ClientRows {
                         .put("CreatedAt", Cells.ago(client.issuedAt(), now))
                         .put("Holds", ContextRows.until(client.expires(), now))
                         .put("ExpiresAt", client.expires().toString())
+                        .put("Role", client.grant().role().text())
+                        .put("Stacks", String.join(",", client.grant().stacks()))
+                        .put("Allow", String.join(",", client.grant().allowances()))
                         .row())
                 .toList();
     }

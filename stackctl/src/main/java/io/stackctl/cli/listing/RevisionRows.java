@@ -17,7 +17,7 @@ public final class RevisionRows {
     private static final int COMMIT_SHOWN = 12;
 
     public static final Layout LAYOUT = Layout.of(
-            "{{.Revision}}\t{{.When}}\t{{.Author}}\t{{.Git}}\t{{.Result}}\t{{.Message}}",
+            "{{.Revision}}\t{{.When}}\t{{.Who}}\t{{.Git}}\t{{.Result}}\t{{.Message}}",
             "{{.Revision}}",
             "revision: {{.Revision}}\nat: {{.At}}\nresult: {{.Result}}",
             "Revision",
@@ -25,6 +25,10 @@ public final class RevisionRows {
             "When",
             "WHEN",
             "Author",
+            "WHO",
+            "Caller",
+            "CALLER",
+            "Who",
             "WHO",
             "Git",
             "GIT",
@@ -34,7 +38,7 @@ public final class RevisionRows {
             "MESSAGE");
 
     /** The format that lists a revision's changes below it. */
-    public static final String WITH_CHANGES = "revision {{.Revision}}  {{.Result}}, {{.When}} by {{.Author}}"
+    public static final String WITH_CHANGES = "revision {{.Revision}}  {{.Result}}, {{.When}} by {{.Who}}"
             + "{{if .Message}}: {{.Message}}{{end}}{{range .Changes}}\n    {{.}}{{end}}";
 
     private RevisionRows() {}
@@ -54,6 +58,8 @@ public final class RevisionRows {
                         .put("At", revision.at().toString())
                         .put("When", Cells.lowerAgo(revision.at(), now))
                         .put("Author", revision.author())
+                        .put("Caller", revision.caller())
+                        .put("Who", who(revision))
                         .put(
                                 "Git",
                                 revision.gitRevision()
@@ -64,6 +70,13 @@ public final class RevisionRows {
                         .put("Message", revision.message())
                         .row())
                 .toList();
+    }
+
+    /** The author is what the client claimed, so the verified caller follows it. */
+    private static String who(StackRevision revision) {
+        return revision.caller().isEmpty()
+                ? revision.author()
+                : (revision.author() + " (" + revision.caller() + ")").strip();
     }
 
     private static RowBuilder changed(StackRevision revision, Map<Long, List<String>> changes) {

@@ -21,7 +21,8 @@ public final class ClusterCommands {
                     List.of(
                             leaf(CreateClientCommand::new, "create"),
                             leaf(ListClientsCommand::new, "ls", "list"),
-                            leaf(RevokeClientsCommand::new, "rm", "remove"))),
+                            leaf(RevokeClientsCommand::new, "rm", "remove"),
+                            leaf(UpdateClientsCommand::new, "update"))),
             leaf(InitClusterCommand::new, "init"),
             leaf(JoinClusterCommand::new, "join"),
             leaf(JoinTokenCommand::new, "join-token"),

@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nExamples:%n",
         footer = {
             "  stackctl swarm client create ci -o ci.pem",
+            "  stackctl swarm client create ci --role deploy --stack 'shop*'",
             "  stackctl --host ssh://root@manager1 swarm client create ci --valid 90d -o ci.pem",
             "  STACKCTL_HOST=tcp://manager1 STACKCTL_CERTIFICATE=ci.pem stackctl ls",
             "  stackctl swarm client create laptop --docker-certs ~/.docker",
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "To use Docker's tools, open their port by starting the daemon with stackd --docker-listen 2376.",
             "The private key is generated locally and is never sent to the cluster.",
             "The file contains the certificate, its key and the swarm's root certificates. Anyone who has "
-                    + "it has the same access as root on a manager.",
+                    + "it has the client's role. The default role, admin, equals root on every node.",
             "The certificate is valid until it expires, it is revoked (swarm client rm), or the root CA "
                     + "is rotated (swarm ca --rotate)."
         })
@@ -60,6 +61,9 @@ public final class CreateClientCommand implements Callable<Integer> {
     @Mixin
     private final ValidityOption valid = new ValidityOption();
 
+    @Mixin
+    private final GrantOptions access = new GrantOptions();
+
     public CreateClientCommand(CommandContext context) {
         this.context = context;
     }
@@ -67,7 +71,12 @@ public final class CreateClientCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var life = valid.duration();
+        var grant = access.grant();
         if (!dockerFolder.isEmpty()) {
+            if (!grant.isAdmin()) {
+                throw CommandException.error(
+                        "--docker-certs needs the admin role, because Docker's tools can reach the engine");
+            }
             return writeForDocker(Path.of(dockerFolder), life);
         }
         if (output.equals("-")) {
@@ -76,14 +85,14 @@ public final class CreateClientCommand implements Callable<Integer> {
                         "refusing to print a private key to a terminal: specify a file with -o, or redirect the output");
             }
             try (var client = context.connect()) {
-                context.print(client.certificates().issue(name, life).text());
+                context.print(client.certificates().issue(name, life, grant).text());
             }
             return ExitCode.SUCCESS.number();
         }
         var file = output.isEmpty() ? name + ".pem" : output;
         try (var fresh = AtomicNewFile.at(Path.of(file));
                 var client = context.connect()) {
-            var issued = client.certificates().issue(name, life);
+            var issued = client.certificates().issue(name, life, grant);
             fresh.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
             fresh.keep();
             context.tell(ContextCertificate.told(issued.client()));

@@ -42,12 +42,20 @@ public final class EventsCommand implements Callable<Integer> {
             .withZone(ZoneOffset.UTC);
 
     private static final Map<String, Function<ClusterEvent, List<String>>> FILTERS = new TreeMap<>(Map.of(
-            "type", event -> List.of(word(event.type())),
-            "event", event -> List.of(event.action()),
-            "stack", event -> List.of(event.stack()),
-            "service", event -> List.of(event.service()),
-            "node", event -> List.of(event.node()),
-            "name", event -> List.of(event.name(), event.id())));
+            "type",
+            event -> List.of(word(event.type())),
+            "event",
+            event -> List.of(event.action()),
+            "stack",
+            event -> List.of(event.stack()),
+            "service",
+            event -> List.of(event.service()),
+            "node",
+            event -> List.of(event.node()),
+            "caller",
+            event -> List.of(event.caller()),
+            "name",
+            event -> List.of(event.name(), event.id())));
 
     private final CommandContext context;
 
@@ -72,7 +80,7 @@ public final class EventsCommand implements Callable<Integer> {
             names = "--filter",
             paramLabel = "KEY=VALUE",
             description =
-                    "Filter by type, event, stack, service, node or name; repeat a key to match any of its values")
+                    "Filter by type, event, stack, service, node, name or caller; repeat a key to match any of its values")
     private List<String> filters = List.of();
 
     @Option(names = "--format", paramLabel = "FORMAT", description = "Format each event as json or with a Go template")
@@ -145,9 +153,10 @@ public final class EventsCommand implements Callable<Integer> {
         }
         var head = "%s  %-7s  %-11s  %s"
                 .formatted(TIME.format(event.at()), word(event.type()), event.action(), event.name());
-        return event.message().isEmpty()
+        var text = event.message().isEmpty()
                 ? head
                 : head + "  " + event.message().lines().findFirst().orElse("");
+        return event.caller().isEmpty() ? text : text + "  (" + event.caller() + ")";
     }
 
     private static Value value(ClusterEvent event) {
@@ -162,6 +171,7 @@ public final class EventsCommand implements Callable<Integer> {
                 .put("Node", Value.of(event.node()))
                 .put("Message", Value.of(event.message()))
                 .put("Revision", Value.of(event.revision().value()))
+                .put("Caller", Value.of(event.caller()))
                 .value();
     }
 

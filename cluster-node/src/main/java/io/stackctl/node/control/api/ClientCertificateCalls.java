@@ -3,6 +3,7 @@ package io.stackctl.node.control.api;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClientId;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.loop.ControlLoop;
@@ -12,17 +13,20 @@ import io.stackctl.node.control.request.ClientCertificateRequests;
 import io.stackctl.node.control.request.DerivedId;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.limits.ClientLimits;
+import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.TrustCodec;
+import io.stackctl.wire.proto.GrantMessage;
 import io.stackctl.wire.proto.IssueClientCertificateReply;
 import io.stackctl.wire.proto.IssueClientCertificateRequest;
 import io.stackctl.wire.proto.ListClientCertificatesReply;
 import io.stackctl.wire.proto.RemoveContentsReply;
 import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.UpdateClientCertificatesRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 
-/** Handles requests to issue, list and revoke client certificates. */
+/** Handles requests to issue, list, update and revoke client certificates. */
 final class ClientCertificateCalls {
     /** Valid names are also safe in shell commands and file names. */
     private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.@+-]{0,63}";
@@ -41,8 +45,10 @@ final class ClientCertificateCalls {
 
     IssueClientCertificateReply issue(IssueClientCertificateRequest message)
             throws StatusException, InterruptedException {
+        var grant = message.hasGrant() ? grant(message.getGrant()) : Grant.ADMIN;
         while (true) {
-            var made = made(Certificates.trust(publisher.state()), message.getRequestId(), message);
+            var made = made(Certificates.trust(publisher.state()), message.getRequestId(), message)
+                    .withGrant(grant);
             try {
                 // The certificate grants no access until this request commits, so a discarded certificate is harmless.
                 Replies.await(loop.ask(
@@ -93,6 +99,14 @@ final class ClientCertificateCalls {
         }
     }
 
+    private static Grant grant(GrantMessage message) throws StatusException {
+        try {
+            return TrustCodec.grant(message);
+        } catch (DecodeException wrong) {
+            throw invalid(String.valueOf(wrong.getMessage()));
+        }
+    }
+
     private static StatusException invalid(String sentence) {
         return Status.INVALID_ARGUMENT.withDescription(sentence).asException();
     }
@@ -111,6 +125,12 @@ final class ClientCertificateCalls {
     RemoveContentsReply revoke(RemoveContentsRequest message) throws StatusException, InterruptedException {
         var request = new ClientCertificateRequests.Revoke(
                 new RequestId(message.getRequestId()), message.getNamesOrIdsList());
+        return ServiceMessages.reply(Replies.await(loop.ask(request)));
+    }
+
+    RemoveContentsReply update(UpdateClientCertificatesRequest message) throws StatusException, InterruptedException {
+        var request = new ClientCertificateRequests.Update(
+                new RequestId(message.getRequestId()), message.getNamesOrIdsList(), grant(message.getGrant()));
         return ServiceMessages.reply(Replies.await(loop.ask(request)));
     }
 }

@@ -3,6 +3,7 @@ package io.stackctl.node.control.api;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
@@ -18,6 +19,7 @@ import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.limits.PollIntervals;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.wire.proto.AwaitRevisionReply;
 import io.stackctl.wire.proto.AwaitRevisionRequest;
@@ -77,6 +79,7 @@ import io.stackctl.wire.proto.StackSpecMessage;
 import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.UnlockKeyReply;
 import io.stackctl.wire.proto.UnlockKeyRequest;
+import io.stackctl.wire.proto.UpdateClientCertificatesRequest;
 import io.stackctl.wire.proto.UpdateClusterReply;
 import io.stackctl.wire.proto.UpdateClusterRequest;
 import io.stackctl.wire.proto.UpdateNodeReply;
@@ -273,7 +276,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     public void listNodes(ListNodesRequest message, StreamObserver<ListNodesReply> observer) {
         Replies.answer(
                 observer,
-                () -> listings()
+                () -> new Listings(publisher.state())
                         .nodes(
                                 Forwarding.asked().orElse(self).value(),
                                 leader.node().map(NodeId::value).orElse(""),
@@ -327,6 +330,18 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     }
 
     @Override
+    public void issueScopedClientCertificate(
+            IssueClientCertificateRequest message, StreamObserver<IssueClientCertificateReply> observer) {
+        issueClientCertificate(message, observer);
+    }
+
+    @Override
+    public void updateClientCertificates(
+            UpdateClientCertificatesRequest message, StreamObserver<RemoveContentsReply> observer) {
+        Replies.answer(observer, () -> clients.update(message));
+    }
+
+    @Override
     public void listClientCertificates(
             ListClientCertificatesRequest message, StreamObserver<ListClientCertificatesReply> observer) {
         Replies.answer(observer, clients::list);
@@ -374,12 +389,12 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void listSecrets(ListContentsRequest message, StreamObserver<ListContentsReply> observer) {
-        Replies.answer(observer, () -> ContentListings.secrets(publisher.state(), message.getNamesOrIdsList()));
+        Replies.answer(observer, () -> ContentListings.secrets(visible(), message.getNamesOrIdsList()));
     }
 
     @Override
     public void listConfigs(ListContentsRequest message, StreamObserver<ListContentsReply> observer) {
-        Replies.answer(observer, () -> ContentListings.configs(publisher.state(), message.getNamesOrIdsList()));
+        Replies.answer(observer, () -> ContentListings.configs(visible(), message.getNamesOrIdsList()));
     }
 
     @Override
@@ -395,7 +410,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     @Override
     public void logs(LogsRequest message, StreamObserver<LogLine> observer) {
         var outbox = new Outbox<>((ServerCallStreamObserver<LogLine>) observer);
-        Thread.ofVirtual().name("logs").start(() -> logs.serve(message, outbox));
+        var principal = Principal.current();
+        Thread.ofVirtual().name("logs").start(() -> logs.serve(message, principal, outbox));
     }
 
     @Override
@@ -404,7 +420,11 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     }
 
     private Listings listings() {
-        return Listings.of(publisher.state(), publisher.quarantines());
+        return Listings.of(visible(), publisher.quarantines());
+    }
+
+    private ClusterState visible() {
+        return Principal.current().visible(publisher.state());
     }
 
     /** Long poll for a newer revision, so that a client refreshes its display only when the cluster has changed. */

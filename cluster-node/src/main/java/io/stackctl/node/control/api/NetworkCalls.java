@@ -7,6 +7,7 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.NetworkRequests;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.NetworkPlans;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.NetworkSpecCodec;
@@ -42,7 +43,8 @@ final class NetworkCalls {
     }
 
     ListNetworksReply list(ListNetworksRequest message) {
-        return new NetworkListings(publisher.state(), message.getMembers()).of(message.getNamesOrIdsList());
+        return new NetworkListings(Principal.current().visible(publisher.state()), message.getMembers())
+                .of(message.getNamesOrIdsList());
     }
 
     RemoveContentsReply remove(RemoveContentsRequest message) throws StatusException, InterruptedException {

@@ -22,7 +22,7 @@ final class ContainedEvents {
 
     List<ClusterEvent> of(ClusterState before, ClusterState after, Transaction transaction) {
         return Bug.attempt(
-                () -> ClusterEvents.of(before, after, transaction.at(), transaction.changes()),
+                () -> ClusterEvents.of(before, after, transaction),
                 _ -> withoutFailingChanges(before, after, transaction));
     }
 

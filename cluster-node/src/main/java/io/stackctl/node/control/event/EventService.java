@@ -3,9 +3,11 @@ package io.stackctl.node.control.event;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.stackctl.cluster.Grant;
 import io.stackctl.event.ClusterEvent;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.wire.EventCodec;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.proto.EventMessage;
@@ -31,10 +33,11 @@ public final class EventService extends EventsGrpc.EventsImplBase {
     @Override
     public void watch(WatchEventsRequest request, StreamObserver<EventMessage> observer) {
         var client = new Outbox<>((ServerCallStreamObserver<EventMessage>) observer);
-        Thread.ofVirtual().name("events").start(() -> serve(request, client));
+        var grant = Principal.current().grant();
+        Thread.ofVirtual().name("events").start(() -> serve(request, client, grant));
     }
 
-    private void serve(WatchEventsRequest request, Outbox<EventMessage> client) {
+    private void serve(WatchEventsRequest request, Outbox<EventMessage> client, Grant grant) {
         try {
             long number = request.getNews() ? log.end() : log.behind(request.getRevision(), request.getOrdinal());
             long end = request.getFollow() ? Long.MAX_VALUE : log.end();
@@ -44,7 +47,8 @@ public final class EventService extends EventsGrpc.EventsImplBase {
                     send(missed(part.from() - number), client);
                 }
                 for (var event : part.events()) {
-                    if (isWanted(request, event)) {
+                    if (isWanted(request, event)
+                            && (event.type() == ClusterEvent.Kind.NODE || grant.covers(event.stack()))) {
                         send(EventCodec.toMessage(event), client);
                     }
                 }

@@ -19,6 +19,7 @@ import io.stackctl.node.control.session.AgentSession;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.control.session.CommandRelay;
 import io.stackctl.node.trust.Caller;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
@@ -56,8 +57,8 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
     private static String name(Caller caller) {
         return switch (caller) {
             case Caller.Client client -> client.name();
-            case Caller.Member member -> "a user on node " + member.node();
-            case Caller.Local _, Caller.Anonymous _ -> "a local user";
+            case Caller.Member _, Caller.Local _, Caller.Anonymous _ ->
+                Principal.current().name();
         };
     }
 

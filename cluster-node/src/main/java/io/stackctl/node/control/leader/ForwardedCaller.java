@@ -40,7 +40,8 @@ public final class ForwardedCaller {
         switch (caller) {
             case Caller.Member(var node, var _, var host) ->
                 headers.put(FOR, String.join(" ", NODE, node.value(), host));
-            case Caller.Client(var id, var _, var host) -> headers.put(FOR, String.join(" ", CLIENT, id.value(), host));
+            case Caller.Client(var id, var _, var host, var _) ->
+                headers.put(FOR, String.join(" ", CLIENT, id.value(), host));
             case Caller.Local _, Caller.Anonymous _ -> {}
         }
     }
@@ -62,7 +63,7 @@ public final class ForwardedCaller {
         }
         return switch (words[0]) {
             case NODE -> checked(new Caller.Member(new NodeId(words[1]), Node.Role.MANAGER, words[2]));
-            case CLIENT -> checked(new Caller.Client(new ClientId(words[1]), "", words[2]));
+            case CLIENT -> client(new ClientId(words[1]), words[2]);
             default -> throw refused("the forwarding manager sent an unknown caller type: " + words[0]);
         };
     }
@@ -81,15 +82,19 @@ public final class ForwardedCaller {
                 }
                 yield caller;
             }
-            case Caller.Client(var id, var _, var host) ->
-                state.get()
-                        .trust()
-                        .flatMap(trust -> trust.client(id))
-                        .filter(client -> clock.instant().isBefore(client.expires()))
-                        .map(client -> new Caller.Client(id, client.name(), host))
-                        .orElseThrow(() -> refused("client certificate " + id + " was revoked or has expired"));
+            case Caller.Client client -> client(client.id(), client.host());
             case Caller.Local _, Caller.Anonymous _ -> caller;
         };
+    }
+
+    /** The name and the grant come from this manager's state, never from the forwarded headers. */
+    private Caller client(ClientId id, String host) throws StatusException {
+        return state.get()
+                .trust()
+                .flatMap(trust -> trust.client(id))
+                .filter(client -> clock.instant().isBefore(client.expires()))
+                .map(client -> new Caller.Client(id, client.name(), host, client.grant()))
+                .orElseThrow(() -> refused("client certificate " + id + " was revoked or has expired"));
     }
 
     /** Returns the header that lists the managers' addresses for a remote CLI. */

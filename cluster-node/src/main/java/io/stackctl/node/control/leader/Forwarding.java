@@ -12,6 +12,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Caller;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.wire.MetadataLimit;
 import io.stackctl.wire.ReaderFormat;
 import java.time.Duration;
@@ -141,7 +142,9 @@ public final class Forwarding implements ServerInterceptor {
         if (by != null) {
             try {
                 var caller = callers.caller(Caller.current(), headers);
-                return Contexts.interceptCall(context(new NodeId(by), caller), call, headers, next);
+                var context = context(new NodeId(by), caller);
+                var named = Principal.passedOn(headers).map(name -> Principal.named(context, name));
+                return Contexts.interceptCall(named.orElse(context), call, headers, next);
             } catch (StatusException refused) {
                 return refuse(call, leads.getAsBoolean() ? refused : Replies.noLeader());
             }
@@ -152,6 +155,7 @@ public final class Forwarding implements ServerInterceptor {
         var passed = new Metadata();
         passed.put(FORWARDED, self.value());
         ForwardedCaller.name(Caller.current(), passed);
+        Principal.passOn(passed);
         ReaderFormat.passOn(headers, passed);
         MetadataLimit.passOn(headers, passed);
         var relay = new Relay<>(call, passed);

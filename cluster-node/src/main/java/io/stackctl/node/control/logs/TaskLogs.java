@@ -13,6 +13,7 @@ import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.LogBroker;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.view.StackPhase;
 import io.stackctl.wire.proto.LogLine;
 import io.stackctl.wire.proto.LogsRequest;
@@ -45,11 +46,11 @@ public final class TaskLogs {
     }
 
     /** Runs until the logs end or the client disconnects. Unavailable logs are reported as warning lines. */
-    public void serve(LogsRequest request, Outbox<LogLine> client) {
+    public void serve(LogsRequest request, Principal principal, Outbox<LogLine> client) {
         var term = leadership.get();
         try (var reading = new LogAggregator(agents, broker, ids, request.getOptions(), request.getReadList())) {
             var state = publisher.state();
-            reading.ask(state, targets(state, request));
+            reading.ask(state, targets(principal.visible(state), request));
             while (!client.over() && (request.getOptions().getFollow() || !reading.over())) {
                 var line = reading.next(reading.pause());
                 requireLead(term);
@@ -57,7 +58,7 @@ public final class TaskLogs {
                     pass(line.get(), client, term);
                 }
                 if (reading.isTimeToLook()) {
-                    look(request, reading);
+                    look(request, principal, reading);
                 }
             }
             requireLead(term);
@@ -92,13 +93,13 @@ public final class TaskLogs {
     }
 
     /** Checks for lost nodes and, when following, for new tasks. */
-    private void look(LogsRequest request, LogAggregator reading) throws InterruptedException {
+    private void look(LogsRequest request, Principal principal, LogAggregator reading) throws InterruptedException {
         var state = publisher.state();
         boolean more = request.getOptions().getFollow() || reading.awaits();
         reading.look(state);
         if (more) {
             try {
-                reading.ask(state, targets(state, request));
+                reading.ask(state, targets(principal.visible(state), request));
             } catch (StatusException gone) {
                 // The target was removed, but lines from its last tasks may still arrive.
             }

@@ -5,6 +5,7 @@ import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.metrics.DurationHistogram;
 import io.stackctl.node.store.Store;
+import io.stackctl.node.trust.Principal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -148,14 +149,16 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     /**
-     * Submits a request, waiting for space in the queue. The outcome completes when the request's turn has been
+     * Submits a request of the current {@link Principal}, waiting for space in the queue. The outcome completes when the request's turn has been
      * applied.
      */
     public <T> CompletableFuture<Outcome<T>> ask(Request<T> request) throws InterruptedException {
         var outcome = new CompletableFuture<Outcome<T>>();
         if (closed
                 || !queue.offer(
-                        new Message.Ask<>(request, outcome), LoopLimits.QUEUE_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                        new Message.Ask<>(request, outcome, Principal.current()),
+                        LoopLimits.QUEUE_WAIT.toMillis(),
+                        TimeUnit.MILLISECONDS)) {
             outcome.complete(new Outcome.NotLeader<>());
         }
         return outcome;

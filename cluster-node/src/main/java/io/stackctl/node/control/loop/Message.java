@@ -5,6 +5,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Status;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.node.trust.Principal;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,7 @@ public sealed interface Message {
         NodeId node();
     }
 
-    record Ask<T>(Request<T> request, CompletableFuture<Outcome<T>> outcome) implements Message {}
+    record Ask<T>(Request<T> request, CompletableFuture<Outcome<T>> outcome, Principal principal) implements Message {}
 
     /** The latest statuses of a node's tasks. {@code taken} runs once they have been committed or discarded. */
     record Reported(NodeId node, SortedMap<TaskKey, Status> statuses, Runnable taken) implements OfNode {

@@ -20,6 +20,8 @@ public record Refusal(Kind kind, String sentence, List<String> details) {
         STALE_PLAN,
         /** Another client holds the lock. */
         LOCKED,
+        /** The caller's grant does not permit the change. */
+        DENIED,
         /** A bug in stackctl. */
         INTERNAL
     }

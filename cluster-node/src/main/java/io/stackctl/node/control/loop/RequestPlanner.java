@@ -9,6 +9,7 @@ import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.control.containment.AffectedWorkloads;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.Quarantines;
+import io.stackctl.node.trust.AuditLog;
 import io.stackctl.view.StackPhase;
 import java.util.List;
 import java.util.Optional;
@@ -47,19 +48,25 @@ final class RequestPlanner {
         switch (request.plan(turn.draft(), context)) {
             case Request.Planned.Refused<T>(var refusal) -> refuse(ask, refusal);
             case Request.Planned.Accepted<T>(var changes, var reply) ->
-                budget.refusal(turn.draft(), changes)
+                ChangeScope.refusal(ask.principal(), turn.draft(), changes)
+                        .or(() -> budget.refusal(turn.draft(), changes))
                         .ifPresentOrElse(refusal -> refuse(ask, refusal), () -> accept(ask, turn, changes, reply));
         }
     }
 
     private <T> void accept(Message.Ask<T> ask, Turn turn, List<Change> changes, Function<Revision, T> reply) {
         var id = ask.request().id();
-        turn.add(ask.request().reason(), changes);
+        var reason = ask.request().reason();
+        var caller = ask.principal().name();
+        turn.add(reason, changes, caller);
         turn.answer(id);
         turn.whenDone((revision, why) -> {
             if (revision == null) {
                 ask.outcome().complete(new Outcome.Unknown<>(why));
             } else {
+                if (!caller.isEmpty() && !changes.isEmpty()) {
+                    AuditLog.changed(caller, reason, revision.value());
+                }
                 respond(ask, () -> reply.apply(revision));
             }
         });
@@ -83,13 +90,18 @@ final class RequestPlanner {
     }
 
     private void fail(Message.Ask<?> ask, String effect, Bug bug) {
-        var reason =
-                Bug.attempt(ask.request()::reason, _ -> ask.request().getClass().getSimpleName());
-        quarantines.record(Activity.REQUEST, reason, bug);
+        quarantines.record(Activity.REQUEST, reason(ask), bug);
         refuse(ask, Refusal.of(Refusal.Kind.INTERNAL, effect + ": " + bug.forClient()));
     }
 
+    private static String reason(Message.Ask<?> ask) {
+        return Bug.attempt(ask.request()::reason, _ -> ask.request().getClass().getSimpleName());
+    }
+
     static <T> void refuse(Message.Ask<T> ask, Refusal refusal) {
+        if (!ask.principal().name().isEmpty()) {
+            AuditLog.refused(ask.principal().name(), reason(ask), refusal.sentence());
+        }
         ask.outcome().complete(new Outcome.Refused<>(refusal));
     }
 }

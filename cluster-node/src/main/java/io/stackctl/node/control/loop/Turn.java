@@ -2,6 +2,7 @@ package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Transaction;
@@ -26,6 +27,7 @@ final class Turn {
     private final List<RequestId> answers = new ArrayList<>();
     private final List<Waiter> waiters = new ArrayList<>();
     private final Set<String> reasons = new LinkedHashSet<>();
+    private final List<Transaction.Origin> origins = new ArrayList<>();
     private ClusterState draft;
 
     Turn(ClusterState before, Instant now) {
@@ -51,6 +53,17 @@ final class Turn {
         }
     }
 
+    /** Adds a request's changes with their verified caller, if every manager can read that. */
+    void add(String reason, List<Change> more, String caller) {
+        if (caller.isEmpty() || more.isEmpty() || before.settings().format() < Grant.FORMAT) {
+            add(reason, more);
+            return;
+        }
+        var origin = new Transaction.Origin(caller, changes.size(), more.size());
+        add(reason, RevisionCallers.record(draft, more, caller));
+        origins.add(origin);
+    }
+
     void answer(RequestId id) {
         answers.add(id);
     }
@@ -68,7 +81,7 @@ final class Turn {
     }
 
     Transaction transaction() {
-        return new Transaction(before.revision(), now, String.join(", ", reasons), answers, changes);
+        return new Transaction(before.revision(), now, String.join(", ", reasons), answers, changes, origins);
     }
 
     void applied(Revision revision) {

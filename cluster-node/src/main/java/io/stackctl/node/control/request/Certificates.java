@@ -5,6 +5,7 @@ import io.grpc.StatusException;
 import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
@@ -118,7 +119,11 @@ public final class Certificates {
     }
 
     /** A client certificate with its chain, and the root certificates to trust, as PEM. */
-    public record IssuedClientCertificate(Trust.Client client, String chain, String roots, ClusterId cluster) {}
+    public record IssuedClientCertificate(Trust.Client client, String chain, String roots, ClusterId cluster) {
+        public IssuedClientCertificate withGrant(Grant grant) {
+            return new IssuedClientCertificate(client.withGrant(grant), chain, roots, cluster);
+        }
+    }
 
     /** Issues a server certificate for the remote Docker Engine API. Returns it with its chain, as PEM. */
     public String server(DockerApiServerSubject server, byte[] signingRequest) throws StatusException, TrustException {

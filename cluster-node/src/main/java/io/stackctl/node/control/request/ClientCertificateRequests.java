@@ -4,6 +4,7 @@ import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.loop.Refusal;
@@ -14,9 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Requests that add and revoke client certificates. Expired certificates are removed with the next change. */
+/** Requests that add, update and revoke client certificates. Expired certificates are removed with the next change. */
 public final class ClientCertificateRequests {
     private ClientCertificateRequests() {}
 
@@ -24,7 +26,8 @@ public final class ClientCertificateRequests {
     public record Admit(RequestId id, Trust.Client client) implements Request<Boolean> {
         @Override
         public String reason() {
-            return "client certificate " + client.name() + " (" + client.id() + ")";
+            return "client certificate " + client.name() + " (" + client.id() + ") with "
+                    + client.grant().text();
         }
 
         @Override
@@ -38,9 +41,9 @@ public final class ClientCertificateRequests {
                         Refusal.Kind.CONFLICT,
                         "the swarm's root certificate is being rotated; request the certificate again");
             }
-            var tooMany = tooMany(trust.get(), context);
-            return tooMany.isPresent()
-                    ? new Planned.Refused<>(tooMany.get())
+            var refusal = refusal(client.grant(), state).or(() -> tooMany(trust.get(), context));
+            return refusal.isPresent()
+                    ? new Planned.Refused<>(refusal.get())
                     : new Planned.Accepted<>(
                             List.of(new Change.PutTrust(with(trust.get(), client, context))), _ -> true);
         }
@@ -52,6 +55,39 @@ public final class ClientCertificateRequests {
         @Override
         public Boolean again(Answered answered) {
             return true;
+        }
+    }
+
+    /** Returns why the grant cannot be stored. */
+    static Optional<Refusal> refusal(Grant grant, ClusterState state) {
+        if (!grant.isAdmin() && state.settings().format() < Grant.FORMAT) {
+            return Optional.of(Refusal.of(
+                    Refusal.Kind.CONFLICT,
+                    "a manager of this cluster is too old to enforce roles: upgrade the daemon on all managers first"));
+        }
+        return grant.problem().map(problem -> Refusal.of(Refusal.Kind.INVALID, problem));
+    }
+
+    /** Replaces the grant of certificates, which are selected as in {@link Revoke}. */
+    public record Update(RequestId id, List<String> namesOrIds, Grant grant)
+            implements Request<List<ContentRequests.Removal>> {
+        @Override
+        public String reason() {
+            return "give client certificate " + String.join(", ", namesOrIds) + " " + grant.text();
+        }
+
+        @Override
+        public Planned<List<ContentRequests.Removal>> plan(ClusterState state, Context context) {
+            var refusal = refusal(grant, state);
+            if (refusal.isPresent()) {
+                return new Planned.Refused<>(refusal.get());
+            }
+            return change(state, context, namesOrIds, client -> Stream.of(client.withGrant(grant)));
+        }
+
+        @Override
+        public List<ContentRequests.Removal> again(Answered answered) {
+            return ContentRequests.removed(namesOrIds);
         }
     }
 
@@ -87,46 +123,54 @@ public final class ClientCertificateRequests {
 
         @Override
         public Planned<List<ContentRequests.Removal>> plan(ClusterState state, Context context) {
-            var removals = new ArrayList<ContentRequests.Removal>();
-            var trust = state.trust();
-            var there = trust.map(Trust::clients).orElse(List.of());
-            var gone = new TreeSet<ClientId>();
-            for (var nameOrId : namesOrIds) {
-                var named = named(there, nameOrId);
-                named.forEach(client -> gone.add(client.id()));
-                removals.add(new ContentRequests.Removal(
-                        nameOrId,
-                        named.isEmpty() ? Optional.of("no such client certificate: " + nameOrId) : Optional.empty()));
-            }
-            var kept = trust.map(now -> holding(now, context)).orElse(List.of()).stream()
-                    .filter(client -> !gone.contains(client.id()))
-                    .toList();
-            List<Change> changes = trust.isEmpty() || gone.isEmpty()
-                    ? List.of()
-                    : List.of(new Change.PutTrust(trust.get().withClients(kept)));
-            return new Planned.Accepted<>(changes, _ -> List.copyOf(removals));
-        }
-
-        private static List<Trust.Client> named(List<Trust.Client> there, String nameOrId) {
-            var byId = there.stream()
-                    .filter(client -> client.id().value().equals(nameOrId))
-                    .toList();
-            if (!byId.isEmpty()) {
-                return byId;
-            }
-            var byName = there.stream()
-                    .filter(client -> client.name().equals(nameOrId))
-                    .toList();
-            var byBeginning = there.stream()
-                    .filter(client -> client.id().value().startsWith(nameOrId))
-                    .toList();
-            return byName.isEmpty() && byBeginning.size() == 1 ? byBeginning : byName;
+            return change(state, context, namesOrIds, _ -> Stream.empty());
         }
 
         @Override
         public List<ContentRequests.Removal> again(Answered answered) {
             return ContentRequests.removed(namesOrIds);
         }
+    }
+
+    /** Replaces each named certificate with what {@code replacement} returns. */
+    private static Request.Planned<List<ContentRequests.Removal>> change(
+            ClusterState state,
+            Request.Context context,
+            List<String> namesOrIds,
+            Function<Trust.Client, Stream<Trust.Client>> replacement) {
+        var results = new ArrayList<ContentRequests.Removal>();
+        var trust = state.trust();
+        var there = trust.map(Trust::clients).orElse(List.of());
+        var selected = new TreeSet<ClientId>();
+        for (var nameOrId : namesOrIds) {
+            var named = named(there, nameOrId);
+            named.forEach(client -> selected.add(client.id()));
+            results.add(new ContentRequests.Removal(
+                    nameOrId,
+                    named.isEmpty() ? Optional.of("no such client certificate: " + nameOrId) : Optional.empty()));
+        }
+        var kept = trust.map(now -> holding(now, context)).orElse(List.of()).stream()
+                .flatMap(client -> selected.contains(client.id()) ? replacement.apply(client) : Stream.of(client))
+                .toList();
+        List<Change> changes = trust.isEmpty() || selected.isEmpty()
+                ? List.of()
+                : List.of(new Change.PutTrust(trust.get().withClients(kept)));
+        return new Request.Planned.Accepted<>(changes, _ -> List.copyOf(results));
+    }
+
+    private static List<Trust.Client> named(List<Trust.Client> there, String nameOrId) {
+        var byId = there.stream()
+                .filter(client -> client.id().value().equals(nameOrId))
+                .toList();
+        if (!byId.isEmpty()) {
+            return byId;
+        }
+        var byName =
+                there.stream().filter(client -> client.name().equals(nameOrId)).toList();
+        var byBeginning = there.stream()
+                .filter(client -> client.id().value().startsWith(nameOrId))
+                .toList();
+        return byName.isEmpty() && byBeginning.size() == 1 ? byBeginning : byName;
     }
 
     private static List<Trust.Client> holding(Trust trust, Request.Context context) {

@@ -143,7 +143,7 @@ public final class Replies {
             case CANNOT_BE_PLACED -> ProblemKind.PROBLEM_KIND_CANNOT_BE_PLACED;
             case STALE_PLAN -> ProblemKind.PROBLEM_KIND_STALE_PLAN;
             case LOCKED -> ProblemKind.PROBLEM_KIND_LOCKED;
-            case INVALID, NOT_FOUND, ALREADY_EXISTS, CONFLICT, INTERNAL -> ProblemKind.PROBLEM_KIND_UNSPECIFIED;
+            case INVALID, NOT_FOUND, ALREADY_EXISTS, CONFLICT, DENIED, INTERNAL -> ProblemKind.PROBLEM_KIND_UNSPECIFIED;
         };
     }
 
@@ -156,6 +156,7 @@ public final class Replies {
             case INVALID -> Status.INVALID_ARGUMENT;
             case NOT_FOUND -> Status.NOT_FOUND;
             case INTERNAL -> Status.INTERNAL;
+            case DENIED -> Status.PERMISSION_DENIED;
             case ALREADY_EXISTS -> Status.ALREADY_EXISTS;
             case CONFLICT, CANNOT_BE_PLACED, STALE_PLAN, LOCKED -> Status.FAILED_PRECONDITION;
         };

@@ -1,5 +1,6 @@
 package io.stackctl.node.control.volume;
 
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -13,6 +14,7 @@ import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.CommandBroker;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.volume.VolumeOperations;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.wire.proto.ExportVolumeRequest;
@@ -55,7 +57,14 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                     .addAllNames(request.getNamesList())
                     .setSizes(request.getSizes())
                     .build());
-            return VolumeListing.of(publisher.state(), survey, request.getNamesList());
+            var all = VolumeListing.of(publisher.state(), survey, request.getNamesList());
+            var grant = Principal.current().grant();
+            return all.toBuilder()
+                    .clearVolumes()
+                    .addAllVolumes(all.getVolumesList().stream()
+                            .filter(volume -> grant.covers(volume.getStack()))
+                            .toList())
+                    .build();
         });
     }
 
@@ -171,13 +180,16 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                     .asException());
             return;
         }
-        Thread.ofVirtual().name("volume-transfer").start(() -> {
-            try {
-                Bug.in(() -> run(client, work)).ifPresent(bug -> client.fail(Replies.internal(bug)));
-            } finally {
-                streams.release();
-            }
-        });
+        // The fork keeps the caller but not the call's cancellation, after which a transfer still cleans up.
+        Thread.ofVirtual()
+                .name("volume-transfer")
+                .start(Context.current().fork().wrap(() -> {
+                    try {
+                        Bug.in(() -> run(client, work)).ifPresent(bug -> client.fail(Replies.internal(bug)));
+                    } finally {
+                        streams.release();
+                    }
+                }));
     }
 
     private static void run(Outbox<?> client, Work work) {

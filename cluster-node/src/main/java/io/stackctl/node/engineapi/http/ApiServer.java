@@ -7,6 +7,7 @@ import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.stackctl.node.dataplane.ingress.BufferBudget;
 import io.stackctl.node.io.EventLoops;
+import io.stackctl.node.socket.SocketPermissions;
 import io.stackctl.node.trust.DockerApiGate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,15 +15,10 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.Optional;
 
 /** Serves the Docker Engine API on a Unix socket. */
 public final class ApiServer implements AutoCloseable {
-    /** The group that may use the engine's own socket may also use this socket. */
-    private static final String GROUP = "docker";
 
     private final Path socket;
     private final Channel listener;
@@ -66,7 +62,7 @@ public final class ApiServer implements AutoCloseable {
             throw new IOException(
                     "cannot listen on " + socket + ": " + bound.cause().getMessage(), bound.cause());
         }
-        open(socket);
+        SocketPermissions.apply(socket);
         return new ApiServer(socket, bound.channel(), shared, connections);
     }
 
@@ -82,19 +78,6 @@ public final class ApiServer implements AutoCloseable {
         } catch (IOException nobody) {
             return false;
         }
-    }
-
-    private static void open(Path socket) throws IOException {
-        try {
-            var group = socket.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(GROUP);
-            // Only root may give a file to an arbitrary group. The daemon always runs as root, but its tests may not.
-            if (Files.getAttribute(socket, "unix:uid").equals(0)) {
-                Files.getFileAttributeView(socket, PosixFileAttributeView.class).setGroup(group);
-            }
-        } catch (UserPrincipalNotFoundException noSuchGroup) {
-            // Without the group, only root can use the socket, as with the engine's socket.
-        }
-        Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
     }
 
     @Override

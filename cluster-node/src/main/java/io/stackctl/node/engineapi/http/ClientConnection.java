@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.node.socket.LocalPeer;
 import io.stackctl.node.trust.DockerApiGate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final ApiServerContext shared;
     private final DuplexChannel channel;
     private final Optional<DockerApiGate> gate;
+    private final Optional<LocalPeer> peer;
+
+    /** The name of a remote client, once the gate has authorized it. */
+    private volatile String remoteName = "";
+
     private Optional<Exchange> exchange = Optional.empty();
     /** Whether the current request has been fully received. */
     private boolean received;
@@ -40,8 +46,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
      * Creates the handler.
      *
      * @param gate authorizes each request of a remote client; empty for the local socket
+     * @param peer the client of the local socket; empty for a remote client
      */
-    ClientConnection(ApiServerContext shared, DuplexChannel channel, Optional<DockerApiGate> gate) {
+    ClientConnection(
+            ApiServerContext shared, DuplexChannel channel, Optional<DockerApiGate> gate, Optional<LocalPeer> peer) {
+        this.peer = peer;
         this.shared = shared;
         this.channel = channel;
         this.gate = gate;
@@ -50,6 +59,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** Whether the client is on another host. */
     boolean isRemote() {
         return gate.isPresent();
+    }
+
+    /** Returns the client's verified name. May block. */
+    String caller() {
+        return peer.map(LocalPeer::name).orElse(remoteName);
     }
 
     DuplexChannel channel() {
@@ -95,7 +109,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
         if (gate.isPresent()) {
             try {
-                gate.get().check(channel);
+                remoteName = gate.get().check(channel);
             } catch (StatusException refused) {
                 ReferenceCountUtil.release(request);
                 refuse(403, String.valueOf(refused.getStatus().getDescription()));

@@ -8,7 +8,9 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.stackctl.node.socket.LocalPeer;
 import io.stackctl.node.trust.DockerApiGate;
+import java.io.IOException;
 import java.util.Optional;
 
 /** Initializes and tracks the connections of one listening socket, up to a limit. */
@@ -28,7 +30,7 @@ final class Connections extends ChannelInitializer<Channel> implements AutoClose
     }
 
     @Override
-    protected void initChannel(Channel channel) {
+    protected void initChannel(Channel channel) throws IOException {
         if (open.size() >= HttpLimits.CONNECTIONS) {
             var _ = channel.close();
             return;
@@ -39,7 +41,11 @@ final class Connections extends ChannelInitializer<Channel> implements AutoClose
                 .addLast(
                         codec(),
                         new SingleMessageReader(),
-                        new ClientConnection(shared, (DuplexChannel) channel, gate));
+                        new ClientConnection(
+                                shared,
+                                (DuplexChannel) channel,
+                                gate,
+                                gate.isPresent() ? Optional.empty() : Optional.of(LocalPeer.of(channel))));
     }
 
     private static HttpServerCodec codec() {

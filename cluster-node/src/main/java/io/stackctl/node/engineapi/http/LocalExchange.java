@@ -1,5 +1,6 @@
 package io.stackctl.node.engineapi.http;
 
+import io.grpc.Context;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -14,6 +15,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.node.trust.Principal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +60,9 @@ final class LocalExchange implements Exchange {
         }
         body.writeBytes(bytes);
         if (piece instanceof LastHttpContent) {
-            answering = Optional.of(Thread.ofVirtual().name("docker-api").start(this::answer));
+            answering = Optional.of(Thread.ofVirtual()
+                    .name("docker-api")
+                    .start(() -> Principal.named(Context.ROOT, client.caller()).run(this::answer)));
         } else {
             client.channel().read();
         }

@@ -23,6 +23,7 @@ import io.grpc.stub.StreamObserver;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
@@ -243,10 +244,10 @@ class ForwardingTest {
         var follower = serve(
                 new Echo("follower"),
                 to(Optional.of(leader)),
-                as(new Caller.Client(client.id(), client.name(), "192.0.2.7")));
+                as(new Caller.Client(client.id(), client.name(), "192.0.2.7", Grant.ADMIN)));
 
         RaftGrpc.newBlockingStub(follower).call(request(1));
-        assertThat(callers).containsExactly(new Caller.Client(client.id(), "ci", "192.0.2.7"));
+        assertThat(callers).containsExactly(new Caller.Client(client.id(), "ci", "192.0.2.7", Grant.ADMIN));
 
         state.set(ClusterState.EMPTY.with(new Change.PutTrust(trust)));
         var refused = catchThrowableOfType(
@@ -260,7 +261,7 @@ class ForwardingTest {
     @Test
     void aClientDoesNotSpeakForOthers() throws Exception {
         var leader = serve(new Echo("leader"));
-        var client = new Caller.Client(new ClientId("c1"), "ci", "192.0.2.7");
+        var client = new Caller.Client(new ClientId("c1"), "ci", "192.0.2.7", Grant.ADMIN);
         var follower = serve(new Echo("follower"), to(Optional.of(leader)), as(client));
         var claims = new Metadata();
         claims.put(Metadata.Key.of("stackctl-forwarded-by", Metadata.ASCII_STRING_MARSHALLER), "m2");

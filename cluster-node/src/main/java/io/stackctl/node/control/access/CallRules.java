@@ -1,0 +1,186 @@
+package io.stackctl.node.control.access;
+
+import static io.stackctl.node.control.access.CallRule.admin;
+import static io.stackctl.node.control.access.CallRule.deploy;
+import static io.stackctl.node.control.access.CallRule.view;
+import static io.stackctl.node.control.access.NamedStacks.configs;
+import static io.stackctl.node.control.access.NamedStacks.labeled;
+import static io.stackctl.node.control.access.NamedStacks.networks;
+import static io.stackctl.node.control.access.NamedStacks.optional;
+import static io.stackctl.node.control.access.NamedStacks.secrets;
+import static io.stackctl.node.control.access.NamedStacks.service;
+import static io.stackctl.node.control.access.NamedStacks.services;
+import static io.stackctl.node.control.access.NamedStacks.stacksOrServices;
+import static io.stackctl.node.control.access.NamedStacks.task;
+
+import io.grpc.MethodDescriptor;
+import io.stackctl.cluster.Grant;
+import io.stackctl.wire.proto.CommandsGrpc;
+import io.stackctl.wire.proto.ControlGrpc;
+import io.stackctl.wire.proto.DaemonGrpc;
+import io.stackctl.wire.proto.EventsGrpc;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.NodeProbesGrpc;
+import io.stackctl.wire.proto.OperationsGrpc;
+import io.stackctl.wire.proto.VolumesGrpc;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rule for each client call. A call that is missing here is refused, even for an admin. */
+final class CallRules {
+    private static final Map<String, CallRule<?>> RULES = Stream.of(
+                    reads(), stackWrites(), objectWrites(), administration())
+            .flatMap(List::stream)
+            .collect(Collectors.toUnmodifiableMap(rule -> rule.method().getFullMethodName(), rule -> rule));
+
+    private CallRules() {}
+
+    @SuppressWarnings("unchecked") // A method's name determines its request type.
+    static <Q> Optional<CallRule<Q>> of(MethodDescriptor<Q, ?> method) {
+        return Optional.ofNullable((CallRule<Q>) RULES.get(method.getFullMethodName()));
+    }
+
+    private static List<CallRule<?>> reads() {
+        return List.of(
+                view(DaemonGrpc.getStatusMethod()),
+                view(ControlGrpc.getDescribeClusterMethod()),
+                view(ControlGrpc.getAwaitRevisionMethod()),
+                view(ControlGrpc.getListNodesMethod()),
+                view(ControlGrpc.getListStacksMethod()),
+                view(ControlGrpc.getListNetworksMethod()),
+                view(ControlGrpc.getListSecretsMethod()),
+                view(ControlGrpc.getListConfigsMethod()),
+                view(VolumesGrpc.getListVolumesMethod()),
+                view(EventsGrpc.getWatchMethod()),
+                view(ControlGrpc.getListServicesMethod(), (request, _) -> optional(request.getStack())),
+                view(ControlGrpc.getListTasksMethod(), (request, _) -> optional(request.getStack())),
+                view(ControlGrpc.getLogsMethod(), (request, _) -> optional(request.getStack())),
+                view(ControlGrpc.getDescribeStackMethod(), (request, _) -> Stream.of(request.getName())),
+                view(ControlGrpc.getDescribeRevisionMethod(), (request, _) -> Stream.of(request.getName())),
+                view(
+                        ControlGrpc.getPlanStackMethod(),
+                        (request, _) -> Stream.of(request.getStack().getName())),
+                view(
+                        ControlGrpc.getWatchStackMethod(),
+                        (request, state) -> request.getServiceId().isEmpty()
+                                ? Stream.of(request.getName())
+                                : service(state, request.getServiceId())),
+                new CallRule<>(
+                        CommandsGrpc.getExecMethod(),
+                        Grant.Role.VIEW,
+                        CallRules::execRole,
+                        (input, state) ->
+                                input.hasStart() ? task(state, input.getStart().getTaskId()) : Stream.empty()));
+    }
+
+    /** The same call serves {@code top}, which only reads resource usage. */
+    private static Grant.Role execRole(ExecInput input) {
+        var start = input.getStart();
+        if (start.getPrivileged()) {
+            return Grant.Role.ADMIN;
+        }
+        return start.hasWatch() || input.hasEnd() ? Grant.Role.VIEW : Grant.Role.DEPLOY;
+    }
+
+    private static List<CallRule<?>> stackWrites() {
+        return List.of(
+                deploy(
+                        ControlGrpc.getDeployMethod(),
+                        (request, _) -> Stream.of(request.getStack().getName())),
+                deploy(
+                        ControlGrpc.getDeployCanaryMethod(),
+                        (request, _) -> Stream.of(request.getStack().getName())),
+                deploy(ControlGrpc.getRollbackStackMethod(), (request, _) -> Stream.of(request.getName())),
+                deploy(ControlGrpc.getRemoveStacksMethod(), (request, _) -> request.getNamesList().stream()),
+                deploy(ControlGrpc.getLockStacksMethod(), (request, _) -> request.getStacksList().stream()),
+                deploy(
+                        OperationsGrpc.getOperateMethod(),
+                        (request, state) -> stacksOrServices(state, request.getNamesList())),
+                // Without names, a rebalance applies to every service, so it needs the pattern that covers everything.
+                deploy(
+                        OperationsGrpc.getRebalanceMethod(),
+                        (request, state) -> request.getNamesCount() == 0
+                                ? Stream.of("")
+                                : stacksOrServices(state, request.getNamesList())));
+    }
+
+    private static List<CallRule<?>> objectWrites() {
+        return List.of(
+                deploy(
+                        ControlGrpc.getCreateServiceMethod(),
+                        (request, _) -> Stream.concat(
+                                labeled(request.getSpec().getLabelsList()), optional(request.getPartOfStack()))),
+                deploy(
+                        ControlGrpc.getUpdateServiceMethod(),
+                        (request, state) -> Stream.concat(
+                                services(state, List.of(request.getServiceId())), optional(request.getPartOfStack()))),
+                deploy(
+                        ControlGrpc.getRollbackServiceMethod(),
+                        (request, state) -> services(state, List.of(request.getNameOrId()))),
+                deploy(
+                        ControlGrpc.getRemoveServicesMethod(),
+                        (request, state) -> Stream.concat(
+                                services(state, request.getNamesOrIdsList()), optional(request.getPartOfStack()))),
+                deploy(
+                        ControlGrpc.getCreateNetworkMethod(),
+                        (request, _) -> Stream.concat(
+                                labeled(request.getSpec().getLabelsList()), optional(request.getPartOfStack()))),
+                deploy(
+                        ControlGrpc.getRemoveNetworksMethod(),
+                        (request, state) -> networks(state, request.getNamesOrIdsList())),
+                deploy(
+                        ControlGrpc.getCreateSecretMethod(),
+                        (request, _) ->
+                                Stream.concat(labeled(request.getLabelsList()), optional(request.getPartOfStack()))),
+                deploy(
+                        ControlGrpc.getLabelSecretMethod(),
+                        (request, state) -> secrets(state, List.of(request.getId()))),
+                deploy(
+                        ControlGrpc.getRemoveSecretsMethod(),
+                        (request, state) -> secrets(state, request.getNamesOrIdsList())),
+                deploy(
+                        ControlGrpc.getCreateConfigMethod(),
+                        (request, _) ->
+                                Stream.concat(labeled(request.getLabelsList()), optional(request.getPartOfStack()))),
+                deploy(
+                        ControlGrpc.getLabelConfigMethod(),
+                        (request, state) -> configs(state, List.of(request.getId()))),
+                deploy(
+                        ControlGrpc.getRemoveConfigsMethod(),
+                        (request, state) -> configs(state, request.getNamesOrIdsList())));
+    }
+
+    private static List<CallRule<?>> administration() {
+        return List.of(
+                admin(ControlGrpc.getUpdateNodeMethod()),
+                admin(ControlGrpc.getRemoveNodeMethod()),
+                admin(ControlGrpc.getUpdateClusterMethod()),
+                admin(ControlGrpc.getJoinTokenMethod()),
+                admin(ControlGrpc.getUnlockKeyMethod()),
+                admin(ControlGrpc.getRotateRootMethod()),
+                admin(ControlGrpc.getDiagnoseMethod()),
+                admin(ControlGrpc.getBackupMethod()),
+                admin(ControlGrpc.getIssueClientCertificateMethod()),
+                admin(ControlGrpc.getIssueScopedClientCertificateMethod()),
+                admin(ControlGrpc.getUpdateClientCertificatesMethod()),
+                admin(ControlGrpc.getListClientCertificatesMethod()),
+                admin(ControlGrpc.getRevokeClientCertificatesMethod()),
+                admin(NodeProbesGrpc.getProbeNodesMethod()),
+                admin(NodeProbesGrpc.getProbeHostsMethod()),
+                admin(VolumesGrpc.getRemoveVolumeMethod()),
+                admin(VolumesGrpc.getForgetVolumeMethod()),
+                admin(VolumesGrpc.getExportVolumeMethod()),
+                admin(VolumesGrpc.getImportVolumeMethod()),
+                admin(VolumesGrpc.getMoveVolumeMethod()),
+                admin(DaemonGrpc.getInitClusterMethod()),
+                admin(DaemonGrpc.getJoinClusterMethod()),
+                admin(DaemonGrpc.getLeaveClusterMethod()),
+                admin(DaemonGrpc.getRestoreClusterMethod()),
+                admin(DaemonGrpc.getRecoverClusterMethod()),
+                admin(DaemonGrpc.getUnlockClusterMethod()),
+                admin(DaemonGrpc.getMoveNodeMethod()));
+    }
+}

@@ -1,0 +1,72 @@
+package io.stackctl.node.control.access;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.OwningStack;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.node.control.request.Lookup;
+import io.stackctl.spec.Namespace;
+import io.stackctl.view.StackPhase;
+import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.PairMessage;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Finds the stacks of the objects that a request names, with the lookups that its handler uses. An unknown name yields
+ * nothing, and the handler reports it.
+ */
+final class NamedStacks {
+    private NamedStacks() {}
+
+    /** For a field that is empty if the request names no stack. */
+    static Stream<String> optional(String stack) {
+        return Stream.of(stack).filter(name -> !name.isEmpty());
+    }
+
+    /** The stack that an object with these labels will belong to. */
+    static Stream<String> labeled(List<PairMessage> labels) {
+        return Stream.of(Pairs.fromMessages(labels).getOrDefault(Namespace.LABEL, ""));
+    }
+
+    static Stream<String> services(ClusterState state, List<String> names) {
+        return names.stream()
+                .flatMap(name -> Lookup.service(state, name).stream())
+                .map(found -> OwningStack.of(state, found));
+    }
+
+    static Stream<String> service(ClusterState state, String id) {
+        return OwningStack.of(state, new ServiceId(id)).stream();
+    }
+
+    static Stream<String> stacksOrServices(ClusterState state, List<String> names) {
+        return names.stream()
+                .flatMap(name -> StackPhase.find(state, name, false).isPresent()
+                        ? Stream.of(name)
+                        : services(state, List.of(name)));
+    }
+
+    static Stream<String> task(ClusterState state, String id) {
+        return state.tasks()
+                .values()
+                .filter(task -> task.id().value().equals(id))
+                .flatMap(task -> OwningStack.of(state, task.service()).stream());
+    }
+
+    static Stream<String> networks(ClusterState state, List<String> names) {
+        return names.stream()
+                .flatMap(name -> Lookup.network(state, name).stream())
+                .map(found -> OwningStack.of(state, found));
+    }
+
+    static Stream<String> secrets(ClusterState state, List<String> names) {
+        return names.stream()
+                .flatMap(name -> Lookup.secret(state, name).stream())
+                .map(found -> OwningStack.of(state, found));
+    }
+
+    static Stream<String> configs(ClusterState state, List<String> names) {
+        return names.stream()
+                .flatMap(name -> Lookup.config(state, name).stream())
+                .map(found -> OwningStack.of(state, found));
+    }
+}

@@ -1,0 +1,34 @@
+package io.stackctl.node.control.loop;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StackRevision;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Records the verified caller in the stack revisions that a request creates, whichever planner created them. */
+final class RevisionCallers {
+    private RevisionCallers() {}
+
+    static List<Change> record(ClusterState before, List<Change> changes, String caller) {
+        return changes.stream()
+                .map(change -> change instanceof Change.PutStack(var stack)
+                                && !stack.revisions().isEmpty()
+                        ? new Change.PutStack(record(before, stack, caller))
+                        : change)
+                .toList();
+    }
+
+    /** A revision that a later call of {@code docker stack deploy} extends keeps its first caller. */
+    private static Stack record(ClusterState before, Stack stack, String caller) {
+        var revisions = new ArrayList<>(stack.revisions());
+        var current = revisions.removeLast();
+        var known = before.stacks().get(stack.id()).stream()
+                .flatMap(old -> old.revisions().stream())
+                .filter(old -> old.number() == current.number())
+                .findFirst();
+        revisions.add(current.withCaller(known.map(StackRevision::caller).orElse(caller)));
+        return stack.withRevisions(revisions);
+    }
+}

@@ -1,0 +1,55 @@
+package io.stackctl.node.socket;
+
+import io.netty.channel.Channel;
+import io.netty.channel.epoll.EpollDomainSocketChannel;
+import io.stackctl.node.member.Host;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import org.jspecify.annotations.Nullable;
+
+/** The process at the other end of a Unix socket connection, as the kernel reports it. */
+public final class LocalPeer {
+    private final long process;
+    private final int user;
+    private volatile @Nullable String name;
+
+    LocalPeer(long process, int user) {
+        this.process = process;
+        this.user = user;
+    }
+
+    public static LocalPeer of(Channel connection) throws IOException {
+        var credentials = ((EpollDomainSocketChannel) connection).peerCredentials();
+        return new LocalPeer(credentials.pid(), credentials.uid());
+    }
+
+    boolean isThisProcess() {
+        return process == ProcessHandle.current().pid();
+    }
+
+    /** Returns {@code unix:USER@HOST}. The first call may query a directory service, so keep it off the event loops. */
+    public String name() {
+        var known = name;
+        if (known == null) {
+            known = "unix:" + userName() + "@" + Host.name();
+            name = known;
+        }
+        return known;
+    }
+
+    /** Java resolves a user ID only as the owner of a file. The process may have exited or changed its user since. */
+    private String userName() {
+        try {
+            var attributes = Files.readAttributes(Path.of("/proc", Long.toString(process)), "unix:uid,owner");
+            if (Integer.valueOf(user).equals(attributes.get("uid"))
+                    && attributes.get("owner") instanceof UserPrincipal owner) {
+                return owner.getName();
+            }
+        } catch (IOException gone) {
+            // The number identifies the user too.
+        }
+        return Integer.toUnsignedString(user);
+    }
+}

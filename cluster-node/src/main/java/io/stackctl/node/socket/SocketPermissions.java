@@ -1,0 +1,32 @@
+package io.stackctl.node.socket;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+
+/** Opens the daemon's sockets to the group that may use the engine's socket, whose members already control the host. */
+public final class SocketPermissions {
+    private static final String GROUP = "docker";
+
+    private SocketPermissions() {}
+
+    public static void apply(Path socket) throws IOException {
+        apply(socket, GROUP);
+    }
+
+    static void apply(Path socket, String groupName) throws IOException {
+        try {
+            var group = socket.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(groupName);
+            // Only root may give a file to an arbitrary group. The daemon always runs as root, but its tests may not.
+            if (Files.getAttribute(socket, "unix:uid").equals(0)) {
+                Files.getFileAttributeView(socket, PosixFileAttributeView.class).setGroup(group);
+            }
+        } catch (UserPrincipalNotFoundException noSuchGroup) {
+            // Without the group, only root can use the socket, as with the engine's socket.
+        }
+        Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw----"));
+    }
+}

@@ -1,0 +1,46 @@
+package io.stackctl.cluster;
+
+import io.stackctl.spec.Namespace;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the name of the stack that an object belongs to, which is empty for a standalone object. An object that no stack
+ * manages, such as the service of a {@code run}, belongs to the stack that its label names.
+ */
+public final class OwningStack {
+    private OwningStack() {}
+
+    public static String of(ClusterState state, Service service) {
+        return of(
+                state,
+                service.stack(),
+                state.specs()
+                        .get(service.spec())
+                        .<Map<String, String>>map(spec -> spec.labels())
+                        .orElse(Map.of()));
+    }
+
+    public static String of(ClusterState state, Network network) {
+        return of(state, network.stack(), network.spec().labels());
+    }
+
+    public static String of(ClusterState state, StoredSecret secret) {
+        return of(state, secret.stack(), secret.labels());
+    }
+
+    public static String of(ClusterState state, StoredConfig config) {
+        return of(state, config.stack(), config.labels());
+    }
+
+    /** Returns an empty optional if there is no such service. */
+    public static Optional<String> of(ClusterState state, ServiceId id) {
+        return state.services().get(id).map(service -> of(state, service));
+    }
+
+    private static String of(ClusterState state, Optional<StackId> stack, Map<String, String> labels) {
+        return stack.flatMap(state.stacks()::get)
+                .map(Stack::name)
+                .orElseGet(() -> labels.getOrDefault(Namespace.LABEL, ""));
+    }
+}

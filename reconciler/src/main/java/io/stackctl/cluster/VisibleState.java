@@ -1,0 +1,62 @@
+package io.stackctl.cluster;
+
+import java.util.ArrayList;
+import java.util.TreeSet;
+
+/** The part of the cluster state that a grant lets its holder list. */
+public final class VisibleState {
+    private VisibleState() {}
+
+    /**
+     * Returns the nodes, the objects of the covered stacks, and the other networks that their services use. The result is
+     * built from an empty state, so a new kind of object stays hidden until it is added here.
+     */
+    public static ClusterState of(ClusterState state, Grant grant) {
+        if (grant.isAdmin()) {
+            return state;
+        }
+        var shown = new ArrayList<Change>();
+        shown.add(new Change.PutSettings(state.settings()));
+        state.nodes().values().map(Change.PutNode::new).forEach(shown::add);
+        state.stacks()
+                .values()
+                .filter(stack -> grant.covers(stack.name()))
+                .map(Change.PutStack::new)
+                .forEach(shown::add);
+        var services = new TreeSet<ServiceId>();
+        var attached = new TreeSet<String>();
+        for (var service : state.services()) {
+            if (grant.covers(OwningStack.of(state, service))) {
+                services.add(service.id());
+                shown.add(new Change.PutService(service));
+                state.tasks().of(service.id()).values().map(Change.PutTask::new).forEach(shown::add);
+                state.quarantines()
+                        .get(Workload.of(service))
+                        .map(Change.PutQuarantine::new)
+                        .ifPresent(shown::add);
+                state.spec(service).networks().forEach(attachment -> attached.add(attachment.network()));
+            }
+        }
+        state.specs().forEach((key, spec) -> {
+            if (services.contains(key.service())) {
+                shown.add(new Change.PutSpec(key, spec));
+            }
+        });
+        state.networks()
+                .values()
+                .filter(network -> attached.contains(network.name()) || grant.covers(OwningStack.of(state, network)))
+                .map(Change.PutNetwork::new)
+                .forEach(shown::add);
+        state.secrets()
+                .values()
+                .filter(secret -> grant.covers(OwningStack.of(state, secret)))
+                .map(Change.PutSecret::new)
+                .forEach(shown::add);
+        state.configs()
+                .values()
+                .filter(config -> grant.covers(OwningStack.of(state, config)))
+                .map(Change.PutConfig::new)
+                .forEach(shown::add);
+        return ClusterState.EMPTY.with(shown).restoredAs(state.revision(), state.at());
+    }
+}
