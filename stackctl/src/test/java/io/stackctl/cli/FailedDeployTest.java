@@ -7,6 +7,7 @@ import static io.stackctl.cli.Samples.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.StackStatus;
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,6 +118,36 @@ class FailedDeployTest {
                         "web: 2 tasks failed: exit 1\n",
                         "update paused: 1 task failed: exit 137\n")
                 .doesNotContain("FAILED task 3");
+    }
+
+    @Test
+    void theCauseIsKnownAfterARollbackHasRemovedTheService() {
+        cluster.states.add(status(101, StackPhase.ROLLING, web(Progress.SETTLED, 1, 1, 1)));
+        var gone = status(105, StackPhase.ROLLED_BACK);
+        cluster.states.add(new StackStatus(
+                gone.revision(),
+                gone.name(),
+                gone.phase(),
+                gone.stackRevision() + 1,
+                List.of(),
+                gone.nodes(),
+                gone.at(),
+                Optional.of("service web: update rolled back due to failure or early termination of task new3")));
+        var run = deploy("plain");
+        assertThat(run.code()).isEqualTo(3);
+        assertThat(run.err())
+                .endsWith("update rolled back: 3 tasks failed: exit 1\nShow the tasks with: stackctl ps demo\n");
+    }
+
+    @Test
+    void aTaskThatNeverServesIsBlamedOnTheDeadline() {
+        var stuck = service("web")
+                .version(2)
+                .progress(PAUSED)
+                .task(task(2, Phase.STARTING).id("new2").version(2));
+        cluster.states.add(status(105, StackPhase.PAUSED, stuck.build()));
+        assertThat(deploy("plain").err())
+                .contains("update paused: a task was not serving within x-progress-deadline\n");
     }
 
     @Test

@@ -21,11 +21,11 @@ public final class Limits {
     /** How long to wait for a stack's first status, even if the user's timeout is shorter. */
     public static final Duration FIRST_STATE = Duration.ofSeconds(5);
 
-    /**
-     * The maximum number of failures per service that one wait prints with logs, so that a crash loop does not fill the
-     * screen.
-     */
+    /** The maximum number of different failures per service that one wait prints with logs and counts. */
     public static final int FAILURES_OF_SERVICE = 3;
+
+    /** The maximum number of failed tasks that one wait remembers, to explain a status message that names one. */
+    public static final int FAILED_TASKS = 10_000;
 
     /** The timeout for fetching a failed task's log. */
     public static final Duration LOG_EXCERPT_TIME = Duration.ofSeconds(5);

@@ -122,7 +122,7 @@ public final class TaskDescriptions {
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
-    static String oneLine(String text) {
+    public static String oneLine(String text) {
         var clean = new StringBuilder();
         text.strip().codePoints().forEach(code -> clean.appendCodePoint(Character.isISOControl(code) ? ' ' : code));
         return clean.toString();

@@ -2,8 +2,10 @@ package io.stackctl.cli.wait;
 
 import io.stackctl.cli.progress.Limits;
 import io.stackctl.cli.progress.TaskDescriptions;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Task;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,6 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Counts the task failures of a wait by service and cause, so that each cause is reported once. */
 final class TaskFailures {
@@ -22,6 +23,9 @@ final class TaskFailures {
     private static final Pattern ID = Pattern.compile("\\b([0-9a-f]{64}|[0-9a-z]{25})\\b");
 
     private final Map<Kind, Group> groups = new LinkedHashMap<>();
+
+    /** By task ID. A rollback may remove a failed task, with its service, before the wait ends. */
+    private final Map<String, Kind> kinds = new HashMap<>();
 
     private record Kind(ServiceId service, String cause) {
         static Kind of(Task task) {
@@ -35,6 +39,13 @@ final class TaskFailures {
     record Group(String service, Task first, int count) {
         /** Such as {@code 3 tasks failed: exit 1}. */
         String text() {
+            // A task that stopped a rollout without having ended missed the progress deadline.
+            if (!first.phase().failure() && first.phase() != Phase.COMPLETE) {
+                return "a task was not serving within x-progress-deadline"
+                        + first.waiting()
+                                .map(why -> ": " + TaskDescriptions.oneLine(why))
+                                .orElse("");
+            }
             return count + (count == 1 ? " task failed: " : " tasks failed: ") + TaskDescriptions.cause(first);
         }
     }
@@ -42,6 +53,9 @@ final class TaskFailures {
     /** Counts a failure, and returns whether to show it: only the first with each of a service's first few causes. */
     boolean add(String service, Task task) {
         var kind = Kind.of(task);
+        if (kinds.size() < Limits.FAILED_TASKS) {
+            kinds.put(task.id().value(), kind);
+        }
         if (groups.computeIfPresent(kind, (_, same) -> new Group(service, same.first(), same.count() + 1)) != null) {
             return false;
         }
@@ -71,11 +85,15 @@ final class TaskFailures {
     }
 
     private Optional<Group> group(MatchResult culprit, List<Task> tasks) {
-        return Stream.concat(all().stream().map(Group::first), tasks.stream())
-                .filter(task -> task.id().value().equals(culprit.group(1)))
-                .findFirst()
-                .filter(task -> !task.alive())
-                .map(task -> groups.getOrDefault(Kind.of(task), new Group("", task, 1)));
+        var id = culprit.group(1);
+        return Optional.ofNullable(kinds.get(id))
+                .map(groups::get)
+                .or(() -> tasks.stream()
+                        .filter(task -> task.id().value().equals(id))
+                        // A restarted task stands in for a failed one that is no longer retained.
+                        .filter(task -> !task.alive() || task.attempts().early() == 0)
+                        .findFirst()
+                        .map(task -> new Group("", task, 1)));
     }
 
     /** Returns the failures that occurred more than once and whose count {@code ending} does not already give. */
