@@ -113,7 +113,7 @@ make_tree() {
   completion stackctl.fish "$tree/share/fish/vendor_completions.d/stackctl.fish"
 
   cp packaging/systemd/stackd.service "$tree/share/"
-  git archive HEAD README.md ARCHITECTURE.md CONTRIBUTING.md docs samples ':!docs/benchmarks/' | tar -x -C "$tree/share"
+  git archive HEAD README.md ARCHITECTURE.md CONTRIBUTING.md ci docs samples ':!docs/benchmarks/' | tar -x -C "$tree/share"
   packaging/licences "$tree"
 
   # The daemon's unit and the launchers are the only files with a mode of their own.

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param unlockKey the key that a manager needs to read its data after a restart, encrypted like a secret; empty if
  *     each manager stores its key next to its data
  * @param clients the valid client certificates; any other client certificate is rejected
+ * @param federation which OIDC tokens can be exchanged for a client certificate
  */
 public record Trust(
         String root,
@@ -27,7 +28,8 @@ public record Trust(
         Optional<Rotation> rotation,
         List<External> externals,
         Optional<Bytes> unlockKey,
-        List<Client> clients) {
+        List<Client> clients,
+        Federation federation) {
     /** Docker's default. */
     public static final Duration CERTIFICATE_LIFE = Duration.ofDays(90);
 
@@ -36,6 +38,30 @@ public record Trust(
     public Trust {
         externals = List.copyOf(externals);
         clients = List.copyOf(clients);
+    }
+
+    /** Creates a configuration that accepts no OIDC tokens. */
+    public Trust(
+            String root,
+            Optional<Bytes> rootKey,
+            Duration certificateLife,
+            Bytes workerSecret,
+            Bytes managerSecret,
+            Optional<Rotation> rotation,
+            List<External> externals,
+            Optional<Bytes> unlockKey,
+            List<Client> clients) {
+        this(
+                root,
+                rootKey,
+                certificateLife,
+                workerSecret,
+                managerSecret,
+                rotation,
+                externals,
+                unlockKey,
+                clients,
+                Federation.NONE);
     }
 
     /**
@@ -100,25 +126,62 @@ public record Trust(
         return switch (role) {
             case WORKER ->
                 new Trust(
-                        root, rootKey, certificateLife, secret, managerSecret, rotation, externals, unlockKey, clients);
+                        root,
+                        rootKey,
+                        certificateLife,
+                        secret,
+                        managerSecret,
+                        rotation,
+                        externals,
+                        unlockKey,
+                        clients,
+                        federation);
             case MANAGER ->
                 new Trust(
-                        root, rootKey, certificateLife, workerSecret, secret, rotation, externals, unlockKey, clients);
+                        root,
+                        rootKey,
+                        certificateLife,
+                        workerSecret,
+                        secret,
+                        rotation,
+                        externals,
+                        unlockKey,
+                        clients,
+                        federation);
         };
     }
 
     public Trust withCertificateLife(Duration life) {
-        return new Trust(root, rootKey, life, workerSecret, managerSecret, rotation, externals, unlockKey, clients);
+        return new Trust(
+                root, rootKey, life, workerSecret, managerSecret, rotation, externals, unlockKey, clients, federation);
     }
 
     public Trust withExternals(List<External> others) {
         return new Trust(
-                root, rootKey, certificateLife, workerSecret, managerSecret, rotation, others, unlockKey, clients);
+                root,
+                rootKey,
+                certificateLife,
+                workerSecret,
+                managerSecret,
+                rotation,
+                others,
+                unlockKey,
+                clients,
+                federation);
     }
 
     public Trust withUnlockKey(Optional<Bytes> key) {
         return new Trust(
-                root, rootKey, certificateLife, workerSecret, managerSecret, rotation, externals, key, clients);
+                root,
+                rootKey,
+                certificateLife,
+                workerSecret,
+                managerSecret,
+                rotation,
+                externals,
+                key,
+                clients,
+                federation);
     }
 
     /** Returns empty if the certificate was revoked or belongs to another cluster. */
@@ -128,13 +191,45 @@ public record Trust(
 
     public Trust withClients(List<Client> others) {
         return new Trust(
-                root, rootKey, certificateLife, workerSecret, managerSecret, rotation, externals, unlockKey, others);
+                root,
+                rootKey,
+                certificateLife,
+                workerSecret,
+                managerSecret,
+                rotation,
+                externals,
+                unlockKey,
+                others,
+                federation);
+    }
+
+    public Trust with(Federation other) {
+        return new Trust(
+                root,
+                rootKey,
+                certificateLife,
+                workerSecret,
+                managerSecret,
+                rotation,
+                externals,
+                unlockKey,
+                clients,
+                other);
     }
 
     /** Sets or clears the rotation in progress. */
     public Trust with(Optional<Rotation> next) {
         return new Trust(
-                root, rootKey, certificateLife, workerSecret, managerSecret, next, externals, unlockKey, clients);
+                root,
+                rootKey,
+                certificateLife,
+                workerSecret,
+                managerSecret,
+                next,
+                externals,
+                unlockKey,
+                clients,
+                federation);
     }
 
     /**
@@ -155,6 +250,7 @@ public record Trust(
                         .filter(external -> external.root.equals(done.root))
                         .toList(),
                 unlockKey,
-                clients.stream().filter(client -> client.root.equals(digest)).toList());
+                clients.stream().filter(client -> client.root.equals(digest)).toList(),
+                federation);
     }
 }

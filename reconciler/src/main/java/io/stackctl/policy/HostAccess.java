@@ -1,6 +1,7 @@
 package io.stackctl.policy;
 
 import io.stackctl.policy.Permission.Kind;
+import io.stackctl.spec.Hooks;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.NodeAccess;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Finds the settings of a spec that reach beyond its container into the host. Every list here names what is safe, so unknown values are refused. */
 final class HostAccess {
@@ -25,6 +28,8 @@ final class HostAccess {
     private static final List<String> FILE_SYSTEMS = List.of("tmpfs", "nfs", "nfs4", "cifs");
     /** With these mount options, the kernel ignores the file system type and treats the device as a host path. */
     private static final List<String> BINDING = List.of("bind", "rbind", "move", "remount");
+
+    private static final List<String> GPU_DRIVERS = List.of("", "nvidia", "amd");
 
     private static final List<String> NETWORK_DRIVERS = List.of("", "overlay", "bridge");
     private static final List<String> NETWORK_OPTIONS = List.of("encrypted", "com.docker.network.driver.mtu");
@@ -42,6 +47,11 @@ final class HostAccess {
         access.check(container.privileges());
         access.check(container.access());
         container.mounts().forEach(access::check);
+        byKey(container.command().hooks()).forEach((key, hooks) -> {
+            if (hooks.stream().anyMatch(Hooks.Hook::privileged)) {
+                access.add(key, "", Kind.PRIVILEGED, "");
+            }
+        });
         container
                 .logDriver()
                 .filter(driver -> !LOG_DRIVERS.contains(driver.name()))
@@ -68,6 +78,14 @@ final class HostAccess {
         return found;
     }
 
+    static SortedMap<String, List<Hooks.Hook>> byKey(Hooks hooks) {
+        var byKey = new TreeMap<String, List<Hooks.Hook>>();
+        byKey.put("pre_start", hooks.preStart());
+        byKey.put("post_start", hooks.postStart());
+        byKey.put("pre_stop", hooks.preStop());
+        return byKey;
+    }
+
     private void check(Privileges privileges) {
         if (privileges.privileged()) {
             add("privileged", "", Kind.PRIVILEGED, "");
@@ -84,6 +102,12 @@ final class HostAccess {
     private void check(NodeAccess access) {
         access.devices().forEach(device -> add("devices", device.source(), Kind.DEVICE, device.source()));
         access.deviceRules().forEach(rule -> add("device_cgroup_rules", rule, Kind.DEVICE_RULE, rule));
+        access.deviceRequests()
+                .forEach(request -> add(
+                        "gpus",
+                        "",
+                        Kind.DEVICE_REQUEST,
+                        GPU_DRIVERS.contains(request.driver()) ? "gpu" : request.driver()));
         access.cgroupParent().ifPresent(parent -> add("cgroup_parent", "", Kind.CGROUP_PARENT, parent));
         access.runtime().ifPresent(runtime -> add("runtime", "", Kind.RUNTIME, runtime));
         var namespaces = access.namespaces();

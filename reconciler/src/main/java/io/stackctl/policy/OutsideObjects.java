@@ -1,12 +1,15 @@
 package io.stackctl.policy;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.StoredImage;
+import io.stackctl.plan.ImageCatalog;
 import io.stackctl.policy.Permission.Kind;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StoredReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +41,10 @@ final class OutsideObjects {
         spec.container().mounts().forEach(objects::volume);
         spec.container().secrets().forEach(objects::secret);
         spec.container().configs().forEach(objects::config);
-        objects.image(spec.container().image());
+        objects.image("image", spec.container().image());
+        HostAccess.byKey(spec.container().command().hooks())
+                .forEach((key, hooks) ->
+                        hooks.forEach(hook -> hook.image().ifPresent(image -> objects.image(key, image))));
         objects.labels("deploy", spec.labels());
         objects.labels("labels", spec.container().labels());
         RunOnce.source(spec).ifPresent(objects::source);
@@ -78,10 +84,23 @@ final class OutsideObjects {
         }
     }
 
-    private void image(String image) {
-        if (IMAGE_ID.matcher(image).matches()) {
-            add("image", "", Kind.IMAGE, image);
+    private void image(String key, String image) {
+        if (IMAGE_ID.matcher(image).matches() || (image.startsWith(StoredReference.PREFIX) && !mayUseUploaded(image))) {
+            add(key, "", Kind.IMAGE, image);
         }
+    }
+
+    /** A plan may name an image that is not uploaded yet. A reference without an ID would match any stack's image on the node. */
+    private boolean mayUseUploaded(String reference) {
+        var owners = state.images()
+                .values()
+                .filter(image -> image.reference().equals(reference))
+                .map(StoredImage::stack)
+                .toList();
+        return StoredReference.parse(reference).isPresent()
+                && (owners.isEmpty()
+                        || owners.contains(ImageCatalog.SHARED)
+                        || owners.stream().anyMatch(ownership.permitted()));
     }
 
     private void labels(String key, Map<String, String> labels) {

@@ -2,42 +2,31 @@ package io.stackctl.policy;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
+import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
-import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Decides whether an object belongs to one of a caller's stacks. An object that belongs to no stack does not. */
+/** Decides whether an object belongs to one of a caller's stacks. */
 record Ownership(ClusterState state, Predicate<String> permitted) {
     boolean owns(Service service) {
-        return owns(service.stack(), state.spec(service).labels());
+        return permitted.test(OwningStack.of(state, service));
     }
 
     boolean owns(Network network) {
-        return owns(network.stack(), network.spec().labels());
+        return permitted.test(OwningStack.of(state, network));
     }
 
     boolean owns(StoredSecret secret) {
-        return owns(secret.stack(), secret.labels());
+        return permitted.test(OwningStack.of(state, secret));
     }
 
     boolean owns(StoredConfig config) {
-        return owns(config.stack(), config.labels());
-    }
-
-    /** Docker's tools record the stack only in a label. */
-    private boolean owns(Optional<StackId> stack, Map<String, String> labels) {
-        return stack.flatMap(state.stacks()::get)
-                .map(Stack::name)
-                .or(() -> Optional.ofNullable(labels.get(Namespace.LABEL)))
-                .filter(permitted)
-                .isPresent();
+        return permitted.test(OwningStack.of(state, config));
     }
 
     /** Volumes have no record of their owner, so the name decides: {@code shop_admin_data} belongs to {@code shop_admin} if it exists, and else to {@code shop}. */

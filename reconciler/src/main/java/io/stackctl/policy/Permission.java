@@ -21,6 +21,7 @@ public record Permission(Kind kind, String value) {
         CAPABILITY("the capability"),
         DEVICE("the host device"),
         DEVICE_RULE("the device cgroup rule"),
+        DEVICE_REQUEST("a request for devices of the kind"),
         NAMESPACE("the shared namespace"),
         SECURITY_OPT("the security option"),
         CGROUP_PARENT("the parent cgroup"),

@@ -2,6 +2,7 @@ package io.stackctl.policy;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
@@ -17,15 +18,10 @@ public final class SpecPolicy {
     private final Predicate<String> permitted;
     private final List<Permission> allowed;
 
-    /**
-     * Creates the policy for one caller.
-     *
-     * @param permitted whether a stack is one of the caller's
-     * @param allowances the texts of the {@link Permission}s that an admin has given; unknown texts permit nothing
-     */
-    public SpecPolicy(Predicate<String> permitted, List<String> allowances) {
-        this.permitted = permitted;
-        this.allowed = allowances.stream()
+    /** Creates the policy for one caller. An allowance that is not a {@link Permission} permits nothing. */
+    public SpecPolicy(Grant grant) {
+        this.permitted = grant::covers;
+        this.allowed = grant.allowances().stream()
                 .flatMap(text -> Permission.parse(text).stream())
                 .toList();
     }
@@ -53,12 +49,23 @@ public final class SpecPolicy {
             }
         }
         found.addAll(Takeovers.of(new Ownership(before, permitted), ownership, changes));
+        var ofJobs = new ArrayList<Violation>();
         for (var key : specs) {
+            var target = after.services()
+                            .get(key.service())
+                            .filter(Service::preDeploy)
+                            .isPresent()
+                    ? ofJobs
+                    : found;
             after.specs()
                     .get(key)
                     .filter(spec -> !alreadyRuns(before, key, spec))
-                    .ifPresent(spec -> found.addAll(violations(ownership, spec)));
+                    .ifPresent(spec -> target.addAll(violations(ownership, spec)));
         }
+        // A pre-deploy job repeats the settings of its service, which is the one that the user wrote.
+        ofJobs.removeIf(
+                ofJob -> found.stream().anyMatch(violation -> violation.needs().equals(ofJob.needs())));
+        found.addAll(ofJobs);
         return refused(found);
     }
 

@@ -18,12 +18,12 @@ public record Violation(String section, String name, String key, String item, Pe
         return new Violation(SERVICES, service, key, item, new Permission(kind, value));
     }
 
-    /** What is refused, as in {@code service shop_web uses privileged mode}. */
-    public String problem() {
-        return section.substring(0, section.length() - 1) + " " + name + " uses " + needs.description();
+    /** What is refused and how to permit it. */
+    public String text() {
+        return section.replaceFirst("s$", "") + " " + name + " uses " + needs.description() + "; " + remedy();
     }
 
-    public String remedy() {
+    private String remedy() {
         var text = needs.text();
         return "an admin can permit it with --allow "
                 + (SHELL_WORD.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'");

@@ -14,9 +14,12 @@ import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StoredConfig;
+import io.stackctl.cluster.StoredImage;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.spec.ContentVersion;
+import io.stackctl.spec.DeviceRequest;
 import io.stackctl.spec.FileReference;
+import io.stackctl.spec.Hooks;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
@@ -36,11 +39,15 @@ import java.util.TreeMap;
 final class PolicyExamples {
     static final ServiceSpec WEB = NewService.of("shop_web", "nginx:1");
 
+    private static final String UPLOADED = "stackctl.internal/ledger:1@sha256:" + "0".repeat(64);
+
     /** Has the stacks {@code shop}, {@code shop_admin} and {@code bank}, with a network, a secret and a config each. */
     static final ClusterState STATE = ClusterState.EMPTY
             .with(stack("shop"))
             .with(stack("shop_admin"))
             .with(stack("bank"))
+            .with(new Change.PutImage(
+                    new StoredImage("bank", "ledger:1", UPLOADED, List.of(), true, Instant.EPOCH, Optional.empty())))
             .with(put("bank", NewService.of("bank_db", "postgres:17")));
 
     /** {@code field} is the field that causes the violation, as named in the verdicts. */
@@ -123,6 +130,27 @@ final class PolicyExamples {
                 attached("namespace=network:host", "host"),
                 attached("network=bank_default", "bank_default"),
                 attached("network=bridge", "bridge"),
+                set(
+                        "NodeAccess.deviceRequests",
+                        "device-request=gpu",
+                        "container.access.deviceRequests",
+                        List.of(new DeviceRequest("", DeviceRequest.ALL, List.of(), List.of("gpu"), map()))),
+                set(
+                        "Hooks.Hook.privileged",
+                        "privileged",
+                        "container.command.hooks.preStop",
+                        List.of(hook(Optional.empty(), true))),
+                set(
+                        "Hooks.Hook.image",
+                        "image=" + UPLOADED,
+                        "container.command.hooks.preStart",
+                        List.of(hook(Optional.of(UPLOADED), false))),
+                set("ContainerSpec.image", "image=" + UPLOADED, "container.image", UPLOADED),
+                set(
+                        "ContainerSpec.image",
+                        "image=stackctl.internal/ledger:1",
+                        "container.image",
+                        "stackctl.internal/ledger:1"),
                 mounted("MountSpec.Bind.source", "bind=/etc", bind("/etc", false)),
                 mounted("MountSpec.Bind.source", "bind=/var/run/docker.sock:ro", bind("/var/run/docker.sock", true)),
                 mounted("MountSpec.NamedPipe.source", "bind=pipe", new MountSpec.NamedPipe("pipe", "/pipe", false)),
@@ -172,6 +200,10 @@ final class PolicyExamples {
 
     private static Example driven(String needs, String driver, String... options) {
         return mounted("MountSpec.Volume.driver", needs, volume("shop_data", driver, options));
+    }
+
+    private static Hooks.Hook hook(Optional<String> image, boolean privileged) {
+        return new Hooks.Hook(List.of("true"), image, Optional.empty(), Optional.empty(), List.of(), privileged);
     }
 
     static MountSpec bind(String source, boolean readOnly) {

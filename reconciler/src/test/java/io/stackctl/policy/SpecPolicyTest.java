@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
@@ -29,11 +30,14 @@ import org.junit.jupiter.api.Test;
 class SpecPolicyTest {
     private static final ServiceSpec PRIVILEGED = Records.with(WEB, "container.privileges.privileged", true);
 
+    private static SpecPolicy policy(String... allowed) {
+        return new SpecPolicy(new Grant(Grant.Role.DEPLOY, List.of("shop"), List.of(allowed)));
+    }
+
     private static List<String> needs(ClusterState state, List<Change> changes, String... allowed) {
-        return new SpecPolicy("shop"::equals, List.of(allowed))
-                .check(state, changes).stream()
-                        .map(violation -> violation.needs().text())
-                        .toList();
+        return policy(allowed).check(state, changes).stream()
+                .map(violation -> violation.needs().text())
+                .toList();
     }
 
     private static List<Change> mounting(MountSpec... mounts) {
@@ -119,8 +123,7 @@ class SpecPolicyTest {
                 .isEmpty();
         assertThat(needs(state, put("shop", Records.with(PRIVILEGED, "container.image", "other:1"), 2)))
                 .containsExactly("privileged");
-        assertThat(new SpecPolicy("shop"::equals, List.of()).check(state, PRIVILEGED))
-                .hasSize(1);
+        assertThat(policy().check(state, PRIVILEGED)).hasSize(1);
     }
 
     @Test

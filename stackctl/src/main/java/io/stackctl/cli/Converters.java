@@ -10,6 +10,7 @@ import io.stackctl.cli.usage.TopCommand;
 import io.stackctl.cluster.CanarySize;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.cluster.TrustRule;
 import io.stackctl.compose.GoDurations;
 import java.time.Duration;
 import java.util.Locale;
@@ -29,6 +30,7 @@ final class Converters {
         commandLine.registerConverter(DiffCommand.PlanFormat.class, text -> choice(DiffCommand.PlanFormat.class, text));
         commandLine.registerConverter(
                 StackRevision.OnFailure.class, text -> choice(StackRevision.OnFailure.class, text));
+        commandLine.registerConverter(TrustRule.Provider.class, text -> choice(TrustRule.Provider.class, text));
         commandLine.registerConverter(CanarySize.class, Converters::canary);
         commandLine.registerConverter(Node.Availability.class, text -> choice(Node.Availability.class, text));
         commandLine.registerConverter(Node.Role.class, text -> choice(Node.Role.class, text));

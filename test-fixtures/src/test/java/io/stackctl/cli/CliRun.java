@@ -56,6 +56,11 @@ public record CliRun(int code, String out, String err) {
                 arguments);
     }
 
+    /** Runs a command with exactly these environment variables. */
+    public static CliRun with(Map<String, String> environment, String... arguments) {
+        return run(environment, "", arguments);
+    }
+
     private static CliRun run(Map<String, String> environment, String input, String... arguments) {
         return run(environment, input, ClusterClient::connect, arguments);
     }

@@ -50,6 +50,8 @@ import io.stackctl.wire.proto.OperationsGrpc;
 import io.stackctl.wire.proto.RaftGrpc;
 import io.stackctl.wire.proto.RemoveNodeRequest;
 import io.stackctl.wire.proto.RenewalsGrpc;
+import io.stackctl.wire.proto.TokenExchangeGrpc;
+import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.UpdateNodeRequest;
 import io.stackctl.wire.proto.VolumesGrpc;
 import io.stackctl.wire.proto.WatchStackRequest;
@@ -87,6 +89,8 @@ class RpcAuthorizationTest {
     /** The gRPC services on the port. */
     private enum Service {
         JOINING,
+        TOKENS,
+        TRUST_RULES,
         RENEWALS,
         AGENTS,
         CONTROL,
@@ -100,6 +104,8 @@ class RpcAuthorizationTest {
 
         ServiceDescriptor descriptor() {
             return switch (this) {
+                case TOKENS -> TokenExchangeGrpc.getServiceDescriptor();
+                case TRUST_RULES -> TrustRulesGrpc.getServiceDescriptor();
                 case JOINING -> CertificateAuthorityGrpc.getServiceDescriptor();
                 case RENEWALS -> RenewalsGrpc.getServiceDescriptor();
                 case AGENTS -> AgentsGrpc.getServiceDescriptor();
@@ -347,25 +353,35 @@ class RpcAuthorizationTest {
     private static Answer expected(Service service, Identity identity) {
         return switch (identity) {
             case FOREIGN, SAME_ROOT_OTHER_CLUSTER, EXPIRED, EXPIRED_CLIENT, FOREIGN_CLIENT -> Answer.NO_TLS;
-            case NONE -> service == Service.JOINING ? Answer.LET_IN : Answer.NO_CERTIFICATE;
+            case NONE ->
+                service == Service.JOINING || service == Service.TOKENS ? Answer.LET_IN : Answer.NO_CERTIFICATE;
             case MANAGER -> Answer.LET_IN;
             case CLIENT, REVOKED_CLIENT ->
                 switch (service) {
-                    case JOINING -> Answer.LET_IN;
-                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, EVENTS, DAEMON ->
+                    case JOINING, TOKENS -> Answer.LET_IN;
+                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, EVENTS, TRUST_RULES, DAEMON ->
                         identity == Identity.CLIENT ? Answer.LET_IN : Answer.WAS_REVOKED;
                     case RENEWALS, AGENTS, RAFT -> Answer.NOT_A_NODE;
                 };
             case WORKER, DEMOTED ->
                 switch (service) {
-                    case JOINING, RENEWALS, AGENTS -> Answer.LET_IN;
-                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, EVENTS, DAEMON, RAFT -> Answer.NOT_A_MANAGER;
+                    case JOINING, TOKENS, RENEWALS, AGENTS -> Answer.LET_IN;
+                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, EVENTS, TRUST_RULES, DAEMON, RAFT ->
+                        Answer.NOT_A_MANAGER;
                 };
             case REMOVED ->
                 switch (service) {
-                    case RENEWALS, AGENTS, CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, EVENTS, DAEMON ->
-                        Answer.WAS_REMOVED;
-                    case JOINING -> Answer.LET_IN;
+                    case RENEWALS,
+                            AGENTS,
+                            CONTROL,
+                            OPERATIONS,
+                            PROBES,
+                            COMMANDS,
+                            VOLUMES,
+                            EVENTS,
+                            TRUST_RULES,
+                            DAEMON -> Answer.WAS_REMOVED;
+                    case JOINING, TOKENS -> Answer.LET_IN;
                     // Decided by the list of removed nodes, because a node that is merely unknown may be newer than
                     // this state.
                     case RAFT -> Answer.NOT_A_MANAGER;

@@ -34,6 +34,8 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.control.loop.SafeMode;
 import io.stackctl.node.control.loop.TickSource;
+import io.stackctl.node.control.oidc.TokenExchangeService;
+import io.stackctl.node.control.oidc.TrustRuleService;
 import io.stackctl.node.control.operation.OperationService;
 import io.stackctl.node.control.probe.ConnectivityService;
 import io.stackctl.node.control.probe.PortCheck;
@@ -89,6 +91,8 @@ public final class ControlPlane implements AutoCloseable {
     private final Certificates certificates;
     private final CertificateService joining;
     private final RenewalService renewals;
+    private final TrustRuleService trustRules;
+    private final TokenExchangeService tokens;
     private final Forwarding forwarding;
     private final Freshness freshness;
     private final Peers peers;
@@ -154,10 +158,13 @@ public final class ControlPlane implements AutoCloseable {
                 new PortCheck(publisher::state, agents.hosts()));
         this.ways = new ConnectivityService(publisher::state, agents.survey(), agents.hosts());
         this.freshness = new Freshness(peers.quorum());
+        var elected = new ElectedLeader(self, leader::node, peers.channels(), ElectedLeader.Pause.REAL);
+        this.trustRules = new TrustRuleService(publisher, loop);
+        this.tokens = new TokenExchangeService(publisher, loop, elected, certificates, InstantSource.system());
         this.forwarding = new Forwarding(
                 self,
                 loop::leading,
-                new ElectedLeader(self, leader::node, peers.channels(), ElectedLeader.Pause.REAL),
+                elected,
                 Optional.of(new ReadRouter(self, publisher::state, freshness)),
                 new ForwardedCaller(publisher::state, InstantSource.system()));
         this.voters = new VoterReconciler(
@@ -183,6 +190,7 @@ public final class ControlPlane implements AutoCloseable {
     public List<BindableService> services() {
         return List.of(
                 forwarded(control),
+                forwarded(trustRules),
                 forwarded(operations),
                 forwarded(ways),
                 forwarded(commands),
@@ -198,6 +206,8 @@ public final class ControlPlane implements AutoCloseable {
     /** Registers the services for remote callers. */
     public void serve(NodePort port) {
         port.serve(joining, Access.ANYONE);
+        port.serve(tokens, Access.ANYONE);
+        port.serve(forwarded(trustRules), Access.OPERATOR);
         port.serve(renewals, Access.MEMBER);
         port.serve(agents, Access.MEMBER);
         port.serve(forwarded(control), Access.OPERATOR);

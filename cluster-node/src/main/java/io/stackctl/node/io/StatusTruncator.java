@@ -40,7 +40,7 @@ public final class StatusTruncator implements ServerInterceptor {
         var problem = trailers.get(ProblemTrailer.KEY);
         int left = room - (problem == null ? 0 : inBase64(problem.getSerializedSize()));
         if (problem != null && left < encoded(sentence)) {
-            var bare = problem.toBuilder().clearDetails().build();
+            var bare = problem.toBuilder().clearDetails().clearViolations().build();
             trailers.discardAll(ProblemTrailer.KEY);
             trailers.put(ProblemTrailer.KEY, bare);
             left = room - inBase64(bare.getSerializedSize());

@@ -18,6 +18,7 @@ import io.stackctl.wire.proto.NodeProbesGrpc;
 import io.stackctl.wire.proto.OperationsGrpc;
 import io.stackctl.wire.proto.Problem;
 import io.stackctl.wire.proto.ProblemKind;
+import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.VolumesGrpc;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ public final class SwitchedServices extends HandlerRegistry {
     public SwitchedServices() {
         var ofClusters = List.of(
                 ControlGrpc.getServiceDescriptor(),
+                TrustRulesGrpc.getServiceDescriptor(),
                 OperationsGrpc.getServiceDescriptor(),
                 CommandsGrpc.getServiceDescriptor(),
                 VolumesGrpc.getServiceDescriptor(),

@@ -29,6 +29,7 @@ public final class TrustCodec {
         trust.externals().forEach(external -> message.addExternals(toMessage(external)));
         trust.unlockKey().map(Scalars::toMessage).ifPresent(message::setUnlockKey);
         trust.clients().forEach(client -> message.addClients(toMessage(client)));
+        FederationCodec.write(trust.federation(), message);
         return message.build();
     }
 
@@ -98,7 +99,8 @@ public final class TrustCodec {
                 Decoding.when(message.hasRotation(), message.getRotation(), TrustCodec::rotation),
                 Decoding.each(message.getExternalsList(), TrustCodec::fromMessage),
                 Decoding.when(message.hasUnlockKey(), message.getUnlockKey(), Scalars::fromMessage),
-                Decoding.each(message.getClientsList(), TrustCodec::client));
+                Decoding.each(message.getClientsList(), TrustCodec::client),
+                FederationCodec.read(message));
     }
 
     private static Trust.Rotation rotation(RotationMessage message) throws DecodeException {

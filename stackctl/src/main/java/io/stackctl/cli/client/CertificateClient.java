@@ -75,17 +75,21 @@ public final class CertificateClient {
         }
 
         Issued issued(IssueClientCertificateReply reply) throws DecodeException {
-            var client = TrustCodec.client(reply.getClient());
-            var heading = "Client certificate " + client.name() + " (" + client.id() + ") of swarm "
-                    + reply.getClusterId() + ", valid until " + client.expires()
-                    + (client.grant().isAdmin()
-                            ? ". This file grants full control of the swarm: protect it like a root SSH key."
-                            : ". It was issued with " + client.grant().text() + ": protect it like a password.");
-            return new Issued(
-                    client,
-                    reply.getClusterId(),
-                    ClientCertificate.text(heading, key, reply.getCertificates(), reply.getRoots()));
+            return CertificateClient.issued(key, reply);
         }
+    }
+
+    static Issued issued(ClientKey key, IssueClientCertificateReply reply) throws DecodeException {
+        var client = TrustCodec.client(reply.getClient());
+        var heading = "Client certificate " + client.name() + " (" + client.id() + ") of swarm "
+                + reply.getClusterId() + ", valid until " + client.expires()
+                + (client.grant().isAdmin()
+                        ? ". This file grants full control of the swarm: protect it like a root SSH key."
+                        : ". It was issued with " + client.grant().text() + ": protect it like a password.");
+        return new Issued(
+                client,
+                reply.getClusterId(),
+                ClientCertificate.text(heading, key, reply.getCertificates(), reply.getRoots()));
     }
 
     public Issued issue(String name, Duration life) throws ClusterException, InterruptedException {

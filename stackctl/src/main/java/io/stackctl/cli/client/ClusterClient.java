@@ -393,6 +393,10 @@ public final class ClusterClient implements AutoCloseable {
         return new CertificateClient(channel);
     }
 
+    public TrustRuleClient trustRules() {
+        return new TrustRuleClient(channel);
+    }
+
     /** Returns the client for backup and disaster recovery, on the same connection. */
     public DisasterRecoveryClient disaster() {
         return new DisasterRecoveryClient(channel);

@@ -1,5 +1,6 @@
 package io.stackctl.cli.client;
 
+import io.stackctl.policy.Violation;
 import java.io.Serial;
 import java.util.List;
 
@@ -32,12 +33,20 @@ public final class ClusterException extends Exception {
     @SuppressWarnings("serial") // The exception is serializable only by inheritance and is never serialized.
     private final List<String> details;
 
+    @SuppressWarnings("serial") // As above.
+    private final List<Violation> violations;
+
     public ClusterException(Reason reason, String message) {
         this(reason, message, List.of());
     }
 
     public ClusterException(Reason reason, String message, List<String> details) {
+        this(reason, message, details, List.of());
+    }
+
+    ClusterException(Reason reason, String message, List<String> details, List<Violation> violations) {
         super(message);
+        this.violations = List.copyOf(violations);
         this.reason = reason;
         this.details = List.copyOf(details);
     }
@@ -49,5 +58,10 @@ public final class ClusterException extends Exception {
     /** Additional lines, such as why each node cannot run a task. */
     public List<String> details() {
         return details;
+    }
+
+    /** The settings that the caller's role may not use. The details describe them too. */
+    public List<Violation> violations() {
+        return violations;
     }
 }

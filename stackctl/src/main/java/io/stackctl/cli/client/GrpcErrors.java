@@ -4,6 +4,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.stackctl.cli.client.ClusterException.Reason;
 import io.stackctl.wire.ProblemTrailer;
+import io.stackctl.wire.ViolationCodec;
 import io.stackctl.wire.proto.Problem;
 import java.io.IOException;
 import java.util.List;
@@ -24,7 +25,11 @@ final class GrpcErrors {
                 .map(lines -> List.copyOf(lines))
                 .orElse(List.of());
         Reason reason = problem.flatMap(GrpcErrors::reason).orElseGet(() -> reason(status.getCode()));
-        return new ClusterException(reason, message(status), details);
+        var violations = problem.stream()
+                .flatMap(found -> found.getViolationsList().stream())
+                .flatMap(message -> ViolationCodec.fromMessage(message).stream())
+                .toList();
+        return new ClusterException(reason, message(status), details, violations);
     }
 
     /** The transport's message when the other side closes the connection without a status. */

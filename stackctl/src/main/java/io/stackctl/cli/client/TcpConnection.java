@@ -58,12 +58,20 @@ final class TcpConnection {
     }
 
     static ManagedChannel open(HostAddress.Tcp host, ClientCertificate own, ConnectionThread thread) {
+        return open(
+                host,
+                SslContextBuilder.forClient()
+                        .keyManager(own.key(), own.chain())
+                        .trustManager(new ManagerTrust(host, own.cluster(), own.roots())),
+                thread);
+    }
+
+    /** {@code identities} determines which servers are trusted, and which certificate is presented, if any. */
+    static ManagedChannel open(HostAddress.Tcp host, SslContextBuilder identities, ConnectionThread thread) {
         UnixConnection.silence();
         try {
-            var tls = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
+            var tls = GrpcSslContexts.configure(identities, SslProvider.JDK)
                     .protocols("TLSv1.3")
-                    .keyManager(own.key(), own.chain())
-                    .trustManager(new ManagerTrust(host, own.cluster(), own.roots()))
                     .build();
             return NettyChannelBuilder.forAddress(host.host(), host.port())
                     .channelType(Transport.tcpChannel())

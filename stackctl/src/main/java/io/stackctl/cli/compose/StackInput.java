@@ -1,6 +1,7 @@
 package io.stackctl.cli.compose;
 
 import io.stackctl.cli.ci.SourceLocation;
+import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Requests.ResolveImage;
 import io.stackctl.cli.command.CommandContext;
@@ -13,6 +14,7 @@ import io.stackctl.spec.StackSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
@@ -40,6 +42,7 @@ public final class StackInput {
 
     private final SortedMap<String, SourceLocation> places = new TreeMap<>();
     private final List<String> nowHonoured = new ArrayList<>();
+    private Optional<ViolationLocator> locator = Optional.empty();
 
     /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
     ComposeFileOption compose() {
@@ -59,6 +62,7 @@ public final class StackInput {
         var files = new ComposeInput(context, compose, project.chosen());
         var file = files.forDeploy();
         file.services().forEach((name, service) -> places.put(name, DiagnosticAnnotations.place(service.span())));
+        locator = Optional.of(new ViolationLocator(stack, file.tree()));
         var converted = files.converted(stack, file);
         nowHonoured.addAll(files.nowHonoured());
         var spec = converted.stack().orElseThrow();
@@ -79,6 +83,23 @@ public final class StackInput {
     /** Returns each service's location in the files, by short name. Available once the files have been read. */
     public SortedMap<String, SourceLocation> places() {
         return places;
+    }
+
+    /** Adds the location in the compose files to each setting that the caller's role may not use. Returns any other failure unchanged. */
+    public ClusterException located(CommandContext context, ClusterException refused) {
+        if (refused.violations().isEmpty()) {
+            return refused;
+        }
+        var details = new ArrayList<>(refused.details());
+        for (var violation : refused.violations()) {
+            var span = locator.flatMap(files -> files.locate(violation));
+            var text = violation.text();
+            span.ifPresent(place -> details.replaceAll(line -> line.equals(text) ? place + ": " + text : line));
+            context.workflow()
+                    .ifPresent(commands ->
+                            commands.annotate("error", span.map(DiagnosticAnnotations::place), "not permitted", text));
+        }
+        return new ClusterException(refused.reason(), String.valueOf(refused.getMessage()), details);
     }
 
     private static List<String> images(StackSpec spec) {

@@ -132,7 +132,7 @@ public final class DeployCommand implements Callable<Integer> {
             return deploy(question, printer).number();
         } catch (ClusterException | CommandException refused) {
             printer.over(Optional.ofNullable(refused.getMessage()));
-            throw refused;
+            throw refused instanceof ClusterException byCluster ? input.located(context, byCluster) : refused;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stackctl.cli.stack;
 
 import io.stackctl.cli.client.ClassPreloading;
+import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.ExitCode;
@@ -86,6 +87,8 @@ public final class DiffCommand implements Callable<Integer> {
                         case JSON -> PlanJson.of(preview, notes);
                     });
             return (exitCode && plan.to() != plan.from() ? ExitCode.CHANGES : ExitCode.SUCCESS).number();
+        } catch (ClusterException refused) {
+            throw input.located(context, refused);
         }
     }
 }

@@ -27,6 +27,14 @@ public final class ClusterCommands {
             leaf(JoinClusterCommand::new, "join"),
             leaf(JoinTokenCommand::new, "join-token"),
             leaf(LeaveClusterCommand::new, "leave"),
+            group(
+                    "trust",
+                    "Let CI jobs log in with their OIDC tokens",
+                    List.of(
+                            leaf(AddTrustRuleCommand::new, "add"),
+                            leaf(TokenLoginCommand::new, "login"),
+                            leaf(ListTrustRulesCommand::new, "ls", "list"),
+                            leaf(RemoveTrustRulesCommand::new, "rm", "remove"))),
             leaf(UnlockClusterCommand::new, "unlock"),
             leaf(UnlockKeyCommand::new, "unlock-key"),
             leaf(UpdateClusterCommand::new, "update"));

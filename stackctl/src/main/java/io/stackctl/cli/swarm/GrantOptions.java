@@ -2,6 +2,7 @@ package io.stackctl.cli.swarm;
 
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cluster.Grant;
+import io.stackctl.policy.Permission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ public final class GrantOptions {
                         .orElseThrow(() -> CommandException.error(
                                 "invalid role \"" + role + "\": expected view, deploy or admin"));
         var grant = new Grant(named, named == Grant.Role.VIEW && stacks.isEmpty() ? List.of("*") : stacks, allowances);
-        var problem = grant.problem();
+        var problem = grant.problem().or(() -> Permission.problem(allowances));
         if (problem.isPresent()) {
             throw CommandException.error(problem.get());
         }

@@ -2,6 +2,7 @@ package io.stackctl.cli.swarm;
 
 import io.stackctl.cli.client.HostAddress;
 import io.stackctl.cli.client.SwarmClient;
+import io.stackctl.cli.client.TokenLogin;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.ExitCode;
@@ -67,6 +68,9 @@ public final class RootCertificateCommand implements Callable<Integer> {
             description = "Suppress progress output")
     private boolean quiet;
 
+    @Option(names = "--digest", description = "Print the digest of the root CA certificate, for swarm trust login")
+    private boolean digest;
+
     public RootCertificateCommand(CommandContext context) {
         this.context = context;
     }
@@ -76,7 +80,7 @@ public final class RootCertificateCommand implements Callable<Integer> {
         check();
         if (!rotate) {
             try (var client = context.connect()) {
-                context.print(client.swarm().cluster().root());
+                context.print(shown(client.swarm().cluster().root()));
                 return ExitCode.SUCCESS.number();
             }
         }
@@ -93,10 +97,14 @@ public final class RootCertificateCommand implements Callable<Integer> {
                                     + "valid. Create a new one on a manager with: stackctl swarm client create; for a context, run: "
                                     + "stackctl context update NAME --certificate-from ssh://root@MANAGER");
                 }
-                context.print(root);
+                context.print(shown(root));
             }
         }
         return ExitCode.SUCCESS.number();
+    }
+
+    private String shown(String certificate) {
+        return digest ? TokenLogin.digest(certificate) + "\n" : certificate;
     }
 
     private SwarmClient.Begun rotate() throws Exception {

@@ -22,6 +22,7 @@ import io.stackctl.wire.proto.EventsGrpc;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.NodeProbesGrpc;
 import io.stackctl.wire.proto.OperationsGrpc;
+import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.VolumesGrpc;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +169,9 @@ final class CallRules {
                 admin(ControlGrpc.getUpdateClientCertificatesMethod()),
                 admin(ControlGrpc.getListClientCertificatesMethod()),
                 admin(ControlGrpc.getRevokeClientCertificatesMethod()),
+                admin(TrustRulesGrpc.getAddTrustRuleMethod()),
+                admin(TrustRulesGrpc.getListTrustRulesMethod()),
+                admin(TrustRulesGrpc.getRemoveTrustRulesMethod()),
                 admin(NodeProbesGrpc.getProbeNodesMethod()),
                 admin(NodeProbesGrpc.getProbeHostsMethod()),
                 admin(VolumesGrpc.getRemoveVolumeMethod()),

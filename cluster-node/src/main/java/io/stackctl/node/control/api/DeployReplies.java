@@ -3,10 +3,12 @@ package io.stackctl.node.control.api;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Phase;
+import io.stackctl.node.control.loop.PolicyRefusals;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.PlanRefusals;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.Planned;
@@ -58,6 +60,11 @@ final class DeployReplies {
             throws StatusException, DecodeException {
         var read = DeployRequests.read(message, now, digests);
         var plan = read.request().preview(now);
+        var refusal = PolicyRefusals.ofChanges(
+                Principal.current().grant(), now, accepted(plan).changes());
+        if (refusal.isPresent()) {
+            throw Replies.refused(refusal.get());
+        }
         return message.getTakesWarnings()
                 ? planWithWarnings(plan, read.unchecked(), now)
                 : PlanCodec.toMessage(accepted(plan));

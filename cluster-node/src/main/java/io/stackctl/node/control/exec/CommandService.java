@@ -11,6 +11,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Task;
 import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.PolicyRefusals;
 import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.request.RecordTaskAccess;
 import io.stackctl.node.control.rpc.Replies;
@@ -18,6 +19,7 @@ import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.AgentSession;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.control.session.CommandRelay;
+import io.stackctl.node.trust.AuditLog;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.wire.proto.CommandsGrpc;
@@ -65,6 +67,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
     private final class Incoming implements StreamObserver<ExecInput> {
         private final String id = ids.next();
         private final String who;
+        private final Principal principal = Principal.current();
         private final CommandRelay passage;
         private boolean started;
 
@@ -111,7 +114,9 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
             var state = publisher.state();
             var node = start.hasWatch()
                     ? new NodeId(start.getWatch())
-                    : note(task(state, start.getTaskId()), start).node().orElseThrow();
+                    : note(permitted(state, task(state, start.getTaskId())), start)
+                            .node()
+                            .orElseThrow();
             var session = session(state, node, start);
             broker.expect(id, node, passage);
             var request = ExecRequest.newBuilder().setId(id).setStart(start);
@@ -119,6 +124,19 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                 throw notConnected(state, node);
             }
             Thread.ofVirtual().name("command-wait").start(() -> await(state, node));
+        }
+
+        /** A shell in a privileged container that an admin deployed would be root on its node. */
+        private Task permitted(ClusterState state, Task task) throws StatusException {
+            var refusal = PolicyRefusals.ofAccess(principal.grant(), state, state.spec(task.spec()));
+            if (refusal.isPresent()) {
+                AuditLog.refused(
+                        principal.name(),
+                        "access task " + task.id(),
+                        refusal.get().sentence());
+                throw Replies.refused(refusal.get());
+            }
+            return task;
         }
 
         /**

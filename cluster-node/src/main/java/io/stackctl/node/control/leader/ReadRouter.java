@@ -8,6 +8,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.wire.StaleRead;
 import io.stackctl.wire.proto.ControlGrpc;
+import io.stackctl.wire.proto.TrustRulesGrpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
@@ -35,6 +36,7 @@ public final class ReadRouter {
             ControlGrpc.getListSecretsMethod().getFullMethodName(),
             ControlGrpc.getListConfigsMethod().getFullMethodName(),
             ControlGrpc.getListClientCertificatesMethod().getFullMethodName(),
+            TrustRulesGrpc.getListTrustRulesMethod().getFullMethodName(),
             ControlGrpc.getBackupMethod().getFullMethodName()));
 
     private final NodeId self;

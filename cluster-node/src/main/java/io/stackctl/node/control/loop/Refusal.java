@@ -1,5 +1,6 @@
 package io.stackctl.node.control.loop;
 
+import io.stackctl.policy.Violation;
 import java.util.List;
 
 /**
@@ -7,8 +8,9 @@ import java.util.List;
  *
  * @param sentence the message for the user: what is wrong and how to fix it
  * @param details additional lines, such as a reason for each node
+ * @param violations the settings that the details describe, if the deploy role's policy refused them
  */
-public record Refusal(Kind kind, String sentence, List<String> details) {
+public record Refusal(Kind kind, String sentence, List<String> details, List<Violation> violations) {
     /** The error category, for programs to act on. */
     public enum Kind {
         INVALID,
@@ -28,6 +30,11 @@ public record Refusal(Kind kind, String sentence, List<String> details) {
 
     public Refusal {
         details = List.copyOf(details);
+        violations = List.copyOf(violations);
+    }
+
+    public Refusal(Kind kind, String sentence, List<String> details) {
+        this(kind, sentence, details, List.of());
     }
 
     public static Refusal of(Kind kind, String sentence) {

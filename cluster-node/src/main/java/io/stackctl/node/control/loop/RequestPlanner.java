@@ -49,6 +49,7 @@ final class RequestPlanner {
             case Request.Planned.Refused<T>(var refusal) -> refuse(ask, refusal);
             case Request.Planned.Accepted<T>(var changes, var reply) ->
                 ChangeScope.refusal(ask.principal(), turn.draft(), changes)
+                        .or(() -> PolicyRefusals.ofChanges(ask.principal().grant(), turn.draft(), changes))
                         .or(() -> budget.refusal(turn.draft(), changes))
                         .ifPresentOrElse(refusal -> refuse(ask, refusal), () -> accept(ask, turn, changes, reply));
         }

@@ -11,6 +11,7 @@ import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.limits.ClientLimits;
 import io.stackctl.node.trust.JoinToken;
+import io.stackctl.policy.Permission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,9 @@ public final class ClientCertificateRequests {
                     Refusal.Kind.CONFLICT,
                     "a manager of this cluster is too old to enforce roles: upgrade the daemon on all managers first"));
         }
-        return grant.problem().map(problem -> Refusal.of(Refusal.Kind.INVALID, problem));
+        return grant.problem()
+                .or(() -> Permission.problem(grant.allowances()))
+                .map(problem -> Refusal.of(Refusal.Kind.INVALID, problem));
     }
 
     /** Replaces the grant of certificates, which are selected as in {@link Revoke}. */

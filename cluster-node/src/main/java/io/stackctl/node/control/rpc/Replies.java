@@ -11,6 +11,7 @@ import io.stackctl.node.control.loop.Outcome;
 import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.ProblemTrailer;
+import io.stackctl.wire.ViolationCodec;
 import io.stackctl.wire.proto.Problem;
 import io.stackctl.wire.proto.ProblemKind;
 import java.util.List;
@@ -133,7 +134,13 @@ public final class Replies {
         var trailers = new Metadata();
         var kind = problemKind(refusal.kind());
         if (kind != ProblemKind.PROBLEM_KIND_UNSPECIFIED || !refusal.details().isEmpty()) {
-            trailers.put(ProblemTrailer.KEY, problem(kind, refusal.details()));
+            trailers.put(
+                    ProblemTrailer.KEY,
+                    problem(kind, refusal.details()).toBuilder()
+                            .addAllViolations(refusal.violations().stream()
+                                    .map(ViolationCodec::toMessage)
+                                    .toList())
+                            .build());
         }
         return status(refusal.kind()).withDescription(refusal.sentence()).asException(trailers);
     }

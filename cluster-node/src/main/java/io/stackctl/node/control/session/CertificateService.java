@@ -62,6 +62,8 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
                 () -> GetRootCertificateReply.newBuilder()
                         .setRoot(Certificates.trust(publisher.state()).root())
                         .setNow(Nanos.of(clock.instant()))
+                        .setClusterId(
+                                publisher.state().settings().id().orElseThrow().value())
                         .build());
     }
 

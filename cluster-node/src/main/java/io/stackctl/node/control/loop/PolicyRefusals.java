@@ -1,0 +1,63 @@
+package io.stackctl.node.control.loop;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
+import io.stackctl.node.io.Strings;
+import io.stackctl.policy.Permission;
+import io.stackctl.policy.SpecPolicy;
+import io.stackctl.policy.Violation;
+import io.stackctl.spec.ServiceSpec;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies the {@link SpecPolicy} to callers with the deploy role. Admins are exempt, and the view role changes nothing. */
+public final class PolicyRefusals {
+    /** With {@link #TEXT_LENGTH}, keeps a refusal within the size of gRPC metadata. */
+    private static final int REPORTED = 20;
+
+    private static final int TEXT_LENGTH = 512;
+
+    private PolicyRefusals() {}
+
+    public static Optional<Refusal> ofChanges(Grant grant, ClusterState before, List<Change> changes) {
+        return grant.role() == Grant.Role.DEPLOY
+                ? refusal(
+                        "the deploy role does not permit these settings; nothing was changed",
+                        new SpecPolicy(grant).check(before, changes))
+                : Optional.empty();
+    }
+
+    /** For running a command or copying files in a container with this spec. */
+    public static Optional<Refusal> ofAccess(Grant grant, ClusterState state, ServiceSpec spec) {
+        return grant.role() == Grant.Role.DEPLOY
+                ? refusal(
+                        "the deploy role cannot access a container with settings that it may not deploy",
+                        new SpecPolicy(grant).check(state, spec))
+                : Optional.empty();
+    }
+
+    private static Optional<Refusal> refusal(String why, List<Violation> all) {
+        if (all.isEmpty()) {
+            return Optional.empty();
+        }
+        var reported =
+                all.stream().limit(REPORTED).map(PolicyRefusals::shortened).toList();
+        var count = all.size() > REPORTED ? " (showing " + REPORTED + " of " + all.size() + ")" : "";
+        return Optional.of(new Refusal(
+                Refusal.Kind.DENIED,
+                "Permission denied: " + why + count,
+                reported.stream().map(Violation::text).toList(),
+                reported));
+    }
+
+    private static Violation shortened(Violation violation) {
+        var needs = violation.needs();
+        return new Violation(
+                violation.section(),
+                violation.name(),
+                violation.key(),
+                Strings.atMost(violation.item(), TEXT_LENGTH),
+                new Permission(needs.kind(), Strings.atMost(needs.value(), TEXT_LENGTH)));
+    }
+}

@@ -1,0 +1,67 @@
+package io.stackctl.node.control.oidc;
+
+import com.nimbusds.jose.jwk.source.JWKSource;
+import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.jose.util.Resource;
+import io.stackctl.cluster.TrustRule;
+import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URL;
+import java.text.ParseException;
+import java.util.Collection;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+/** Finds and caches the signing keys of issuers through OIDC discovery. A token with an unknown key refreshes the cache, which is how a key rotation is noticed. */
+final class IssuerKeys {
+    private final ConcurrentMap<String, JWKSource<SecurityContext>> sources = new ConcurrentHashMap<>();
+
+    /** {@code trusted} lists the issuers of all rules, and must include {@code issuer}. The keys of other issuers are dropped. */
+    JWKSource<SecurityContext> of(String issuer, Collection<String> trusted) {
+        sources.keySet().retainAll(trusted);
+        return sources.computeIfAbsent(issuer, IssuerKeys::source);
+    }
+
+    private static JWKSource<SecurityContext> source(String issuer) {
+        try {
+            return JWKSourceBuilder.<SecurityContext>create(
+                            URI.create(issuer + "/.well-known/openid-configuration")
+                                    .toURL(),
+                            discovery -> keys(issuer, discovery))
+                    .refreshAheadCache(false)
+                    .cache(
+                            OidcLimits.KEY_CACHE.toMillis(),
+                            OidcLimits.FETCH.multipliedBy(4).toMillis())
+                    .rateLimited(OidcLimits.REFETCH.toMillis())
+                    .build();
+        } catch (MalformedURLException impossible) {
+            throw new IllegalStateException("a stored rule has an invalid issuer", impossible);
+        }
+    }
+
+    private static Resource keys(String issuer, URL discovery) throws IOException {
+        int wait = (int) OidcLimits.FETCH.toMillis();
+        var retriever = new DefaultResourceRetriever(wait, wait, OidcLimits.DOCUMENT_BYTES);
+        try {
+            var document =
+                    JSONObjectUtils.parse(retriever.retrieveResource(discovery).getContent());
+            var keys = JSONObjectUtils.getString(document, "jwks_uri");
+            if (!issuer.equals(JSONObjectUtils.getString(document, "issuer"))) {
+                throw new IOException("its discovery document names another issuer");
+            }
+            // A remote issuer must not direct the manager to a port on the manager's own host.
+            if (keys == null
+                    || !TrustRule.isSecure(keys)
+                    || !URI.create(keys).getScheme().equals(discovery.getProtocol())) {
+                throw new IOException("its discovery document has no https:// jwks_uri");
+            }
+            return retriever.retrieveResource(URI.create(keys).toURL());
+        } catch (ParseException malformed) {
+            throw new IOException("its discovery document is not valid JSON", malformed);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.stackctl.node.control.oidc;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.TrustRule;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The claims of a verified token, and which rule they satisfy.
+ *
+ * @param usableUntil from this time, the token is rejected as expired
+ */
+record JobToken(JWTClaimsSet claims, Instant usableUntil) {
+    /** The names of a provider's claims. */
+    private record ClaimNames(String repository, String ref, String event, String run) {}
+
+    private static final ClaimNames GITHUB = new ClaimNames("repository_id", "ref", "event_name", "run_id");
+    private static final ClaimNames GITLAB = new ClaimNames("project_id", "ref_path", "pipeline_source", "job_id");
+
+    /** For these events, the ref claim names a branch although the job may run unmerged code, possibly from a fork. */
+    private static final List<String> UNMERGED =
+            List.of("pull_request_target", "merge_request_event", "external_pull_request_event");
+
+    /** Unique among all issuers. */
+    String id() {
+        return claims.getIssuer() + " " + claims.getJWTID();
+    }
+
+    /** Returns the named rule if it matches, or without a name the matching rule with the highest role. */
+    TrustRule rule(List<TrustRule> rules, String name) throws TokenException {
+        var matching = rules.stream()
+                .filter(rule -> (name.isEmpty() || rule.name().equals(name)) && satisfies(rule))
+                .sorted(Comparator.comparing((TrustRule rule) -> rule.grant().role())
+                        .reversed())
+                .toList();
+        if (matching.isEmpty()) {
+            throw new TokenException(
+                    (name.isEmpty() ? "no rule accepts" : "the requested rule does not exist or does not accept")
+                            + " this job (" + description()
+                            + "); an admin can compare it with: stackctl swarm trust ls");
+        }
+        if (matching.size() > 1
+                && matching.get(0).grant().role() == matching.get(1).grant().role()) {
+            throw new TokenException("the rules " + matching.get(0).name() + " and "
+                    + matching.get(1).name() + " both accept this job; choose one with --rule");
+        }
+        return matching.getFirst();
+    }
+
+    /** Names the rule and the job, so that history and events lead to the job's log. */
+    String certificateName(TrustRule rule) {
+        return rule.name()
+                + claim(names(rule).run)
+                        .filter(run -> run.matches("\\d{1,20}"))
+                        .map(run -> "+" + run)
+                        .orElse("");
+    }
+
+    private boolean satisfies(TrustRule rule) {
+        var names = names(rule);
+        var id = Long.toString(rule.repositoryId());
+        boolean unmerged = claim(names.event).filter(UNMERGED::contains).isPresent();
+        return rule.issuer().equals(claims.getIssuer())
+                && claim(names.repository).equals(Optional.of(id))
+                // In a GitLab merge request, project_id is the source project, and this claim is the project that runs
+                // the job.
+                && claim("job_project_id").map(id::equals).orElse(true)
+                && rule.acceptsRef(claim(names.ref).orElse(""))
+                && !(unmerged && rule.ref().isPresent() && rule.grant().role() != Grant.Role.VIEW)
+                && (rule.environment().isEmpty() || rule.environment().equals(claim("environment")));
+    }
+
+    private static ClaimNames names(TrustRule rule) {
+        return switch (rule.provider()) {
+            case GITHUB -> GITHUB;
+            case GITLAB -> GITLAB;
+        };
+    }
+
+    private String description() {
+        var names = claim(GITHUB.repository).isPresent() ? GITHUB : GITLAB;
+        return "repository ID %s, ref %s, environment %s, event %s"
+                .formatted(shown(names.repository), shown(names.ref), shown("environment"), shown(names.event));
+    }
+
+    /** Whoever owns a repository chooses these values, and they reach the manager's log. */
+    private String shown(String name) {
+        return claim(name).map(value -> value.replaceAll("\\p{Cntrl}", "?")).orElse("none");
+    }
+
+    private Optional<String> claim(String name) {
+        return Optional.ofNullable(claims.getClaim(name)).map(String::valueOf);
+    }
+}

@@ -1,0 +1,174 @@
+package io.stackctl.node.control.oidc;
+
+import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.source.RateLimitReachedException;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import io.stackctl.cluster.ClientId;
+import io.stackctl.cluster.Federation;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Trust;
+import io.stackctl.cluster.TrustRule;
+import io.stackctl.node.control.leader.ElectedLeader;
+import io.stackctl.node.control.loop.ControlLoop;
+import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.control.request.Certificates;
+import io.stackctl.node.control.request.DerivedId;
+import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.trust.Caller;
+import io.stackctl.node.trust.JoinToken;
+import io.stackctl.wire.TrustCodec;
+import io.stackctl.wire.proto.ExchangeTokenRequest;
+import io.stackctl.wire.proto.IssueClientCertificateReply;
+import io.stackctl.wire.proto.TokenExchangeGrpc;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The gRPC endpoint that exchanges a job's token for a certificate. Its callers are anonymous. */
+public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeImplBase {
+    private static final Logger LOG = LoggerFactory.getLogger(TokenExchangeService.class);
+    private static final int DIGEST_BYTES = 16;
+
+    private final Publisher publisher;
+    private final ControlLoop loop;
+    private final ElectedLeader leader;
+    private final Certificates certificates;
+    private final InstantSource clock;
+    private final TokenVerifier verifier = new TokenVerifier();
+    private final Semaphore running = new Semaphore(OidcLimits.CONCURRENT);
+
+    public TokenExchangeService(
+            Publisher publisher,
+            ControlLoop loop,
+            ElectedLeader leader,
+            Certificates certificates,
+            InstantSource clock) {
+        this.publisher = publisher;
+        this.loop = loop;
+        this.leader = leader;
+        this.certificates = certificates;
+        this.clock = clock;
+    }
+
+    @Override
+    public void exchangeToken(ExchangeTokenRequest request, StreamObserver<IssueClientCertificateReply> observer) {
+        Replies.answer(observer, () -> {
+            if (!running.tryAcquire()) {
+                throw Status.UNAVAILABLE
+                        .withDescription("too many token exchanges are in progress; try again")
+                        .asException();
+            }
+            try {
+                return loop.leading() ? exchange(request) : forward(request);
+            } finally {
+                running.release();
+            }
+        });
+    }
+
+    /** Does not use the forwarding interceptor, which trusts headers that an anonymous caller could set. A node's call is never forwarded again. */
+    private IssueClientCertificateReply forward(ExchangeTokenRequest request)
+            throws StatusException, InterruptedException {
+        if (Caller.current() instanceof Caller.Member) {
+            throw Replies.noLeader();
+        }
+        var channel = leader.await().orElseThrow(Replies::noLeader);
+        try {
+            return TokenExchangeGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(OidcLimits.FORWARD.toMillis(), TimeUnit.MILLISECONDS)
+                    .exchangeToken(request);
+        } catch (StatusRuntimeException failure) {
+            throw failure.getStatus().asException();
+        }
+    }
+
+    private IssueClientCertificateReply exchange(ExchangeTokenRequest request)
+            throws StatusException, InterruptedException {
+        var state = publisher.state();
+        var trust = Certificates.trust(state);
+        var token = verified(request.getToken(), trust);
+        TrustRule rule;
+        try {
+            rule = token.rule(trust.federation().rules(), request.getRule());
+        } catch (TokenException unmatched) {
+            LOG.warn("refused an OIDC token from {}: {}", token.claims().getIssuer(), unmatched.getMessage());
+            throw denied(unmatched);
+        }
+        var signingRequest = request.getSigningRequest().toByteArray();
+        // A repeated request ID succeeds without planning, so it must cover the key and the rule, and the caller must
+        // not choose it.
+        var id = "oidc-"
+                + digest(token.id() + "\n" + rule.name() + "\n" + HexFormat.of().formatHex(signingRequest));
+        var issued = certificates.client(
+                trust, new ClientId(DerivedId.of(state, id)), token.certificateName(rule), signingRequest, rule.life());
+        var client = issued.client().withGrant(rule.grant());
+        var used = new Federation.Exchange(
+                digest(token.id()),
+                rule.name(),
+                client.id(),
+                Collections.max(List.of(token.usableUntil(), client.expires())));
+        Replies.await(
+                loop.ask(new FederationRequests.Exchange(new RequestId(id), rule, token.usableUntil(), used, client)));
+        return IssueClientCertificateReply.newBuilder()
+                .setCertificates(issued.chain())
+                .setRoots(issued.roots())
+                .setClusterId(issued.cluster().value())
+                .setClient(TrustCodec.toMessage(client))
+                .build();
+    }
+
+    private JobToken verified(String token, Trust trust) throws StatusException {
+        var issuers = trust.federation().rules().stream().map(TrustRule::issuer).toList();
+        var audiences = Stream.of(trust.root(), trust.issuingRoot())
+                .map(JoinToken::digestInHex)
+                .map(TrustRule::audience)
+                .toList();
+        try {
+            return verifier.verify(token, issuers, audiences, clock.instant());
+        } catch (TokenException rejected) {
+            LOG.info("refused an OIDC token from {}: {}", Caller.host(Caller.current()), rejected.getMessage());
+            throw denied(rejected);
+        } catch (RateLimitReachedException tooSoon) {
+            throw Status.UNAVAILABLE
+                    .withDescription(
+                            "the leader has no signing key for the token, and has just asked the issuer; try again, or check the leader's log")
+                    .asException();
+        } catch (KeySourceException unreachable) {
+            LOG.warn("cannot fetch the signing keys of an OIDC issuer: {}", unreachable.getMessage());
+            throw Status.FAILED_PRECONDITION
+                    .withDescription(
+                            "the leader cannot fetch the signing keys of the token's issuer; its log has the cause")
+                    .asException();
+        }
+    }
+
+    private static StatusException denied(TokenException why) {
+        return Status.PERMISSION_DENIED
+                .withDescription("Permission denied: " + why.getMessage())
+                .asException();
+    }
+
+    private static String digest(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(
+                            MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)),
+                            0,
+                            DIGEST_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

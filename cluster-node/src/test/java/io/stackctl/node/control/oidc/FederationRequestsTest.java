@@ -1,0 +1,105 @@
+package io.stackctl.node.control.oidc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Bytes;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClientId;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Federation;
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.RequestId;
+import io.stackctl.cluster.Trust;
+import io.stackctl.cluster.TrustRule;
+import io.stackctl.node.control.loop.RandomIds;
+import io.stackctl.node.control.loop.Request;
+import io.stackctl.node.trust.JoinToken;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class FederationRequestsTest {
+    private static final TrustRule RULE = new TrustRule(
+            "shop",
+            TrustRule.Provider.GITLAB,
+            "https://gitlab.example",
+            42,
+            Optional.empty(),
+            Optional.empty(),
+            new Grant(Grant.Role.DEPLOY, List.of("shop"), List.of()),
+            TrustRule.LIFE);
+    private static final RequestId ID = new RequestId("request");
+
+    private Instant now = Instant.EPOCH;
+    private ClusterState state = ClusterState.EMPTY.with(new Change.PutTrust(new Trust(
+            "root",
+            Optional.empty(),
+            Trust.CERTIFICATE_LIFE,
+            Bytes.of(new byte[1]),
+            Bytes.of(new byte[1]),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            List.of())));
+
+    /** Applies the request, and returns its refusal or an empty string. */
+    private <T> String ask(Request<T> request) {
+        return switch (request.plan(state, new Request.Context(now, new RandomIds()))) {
+            case Request.Planned.Refused<T>(var refusal) -> refusal.sentence();
+            case Request.Planned.Accepted<T>(var changes, var _) -> {
+                state = state.with(changes);
+                yield "";
+            }
+        };
+    }
+
+    private void upgradeAndAddRule() {
+        state = state.with(new Change.PutSettings(state.settings().withFormat(Grant.FORMAT)));
+        assertThat(ask(new FederationRequests.AddRule(ID, RULE))).isEmpty();
+    }
+
+    private FederationRequests.Exchange exchange(String token) {
+        var until = now.plus(TrustRule.LIFE);
+        var client = new Trust.Client(new ClientId(token), token, now, until, JoinToken.digestInHex("root"))
+                .withGrant(RULE.grant());
+        return new FederationRequests.Exchange(
+                ID, RULE, until, new Federation.Exchange(token, RULE.name(), client.id(), until), client);
+    }
+
+    @Test
+    void aRuleWaitsForAllManagersToBeUpgraded() {
+        assertThat(ask(new FederationRequests.AddRule(ID, RULE))).contains("upgrade all managers");
+        upgradeAndAddRule();
+        assertThat(ask(new FederationRequests.AddRule(ID, RULE))).contains("already exists");
+    }
+
+    @Test
+    void aTokenStaysUsedAfterItsRuleIsReplaced() {
+        upgradeAndAddRule();
+        assertThat(ask(exchange("one"))).isEmpty();
+
+        assertThat(ask(new FederationRequests.RemoveRules(ID, List.of("shop")))).isEmpty();
+        assertThat(state.trust().orElseThrow().clients()).isEmpty();
+        assertThat(ask(exchange("two"))).contains("was removed");
+        upgradeAndAddRule();
+        assertThat(ask(exchange("one"))).contains("already used");
+    }
+
+    @Test
+    void expiredRecordsMakeRoomWithoutRevivingTheirTokens() {
+        upgradeAndAddRule();
+        for (int job = 0; job < OidcLimits.CERTIFICATES_PER_RULE; job++) {
+            assertThat(ask(exchange("job" + job))).isEmpty();
+        }
+        assertThat(ask(exchange("more"))).contains("100 valid certificates for rule shop");
+        var slowReplay = exchange("job0");
+
+        now = now.plus(Duration.ofHours(1));
+
+        assertThat(ask(exchange("more"))).isEmpty();
+        assertThat(state.trust().orElseThrow().federation().exchanges()).hasSize(1);
+        assertThat(ask(slowReplay)).contains("expired");
+    }
+}

@@ -1,0 +1,29 @@
+package io.stackctl.cluster;
+
+import java.time.Instant;
+import java.util.List;
+
+/** Which OIDC tokens the cluster accepts, and which it has already exchanged for a certificate. */
+public record Federation(List<TrustRule> rules, List<Exchange> exchanges) {
+    public static final Federation NONE = new Federation(List.of(), List.of());
+
+    /**
+     * A used token. The record outlives its rule and its certificate, so that revoking either does not make the token usable again.
+     *
+     * @param token a digest of the token's issuer and ID
+     * @param until when both the token and the certificate have expired
+     */
+    public record Exchange(String token, String rule, ClientId client, Instant until) {}
+
+    public Federation {
+        rules = List.copyOf(rules);
+        exchanges = List.copyOf(exchanges);
+    }
+
+    /** The exchanges that still matter. */
+    public List<Exchange> exchangesAt(Instant now) {
+        return exchanges.stream()
+                .filter(exchange -> now.isBefore(exchange.until))
+                .toList();
+    }
+}

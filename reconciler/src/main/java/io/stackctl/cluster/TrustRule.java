@@ -1,0 +1,116 @@
+package io.stackctl.cluster;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Lets the CI jobs of one repository exchange their OpenID Connect (OIDC) token for a client certificate.
+ *
+ * @param issuer the URL that a token's {@code iss} claim must equal
+ * @param repositoryId the provider's numeric ID, because a repository's name can pass to another owner
+ * @param ref the job's full Git ref, or a prefix followed by {@code *}; empty for any
+ * @param environment the job's deployment environment; empty for any
+ * @param life the validity period of each certificate
+ */
+public record TrustRule(
+        String name,
+        Provider provider,
+        String issuer,
+        long repositoryId,
+        Optional<String> ref,
+        Optional<String> environment,
+        Grant grant,
+        Duration life) {
+    public static final Duration LIFE = Duration.ofHours(1);
+    private static final Duration LIFE_LEAST = Duration.ofMinutes(5);
+    private static final Duration LIFE_MOST = Duration.ofHours(12);
+    private static final int TEXT_LENGTH = 255;
+    /** Leaves room for a run ID in the name of a certificate. */
+    private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.-]{0,39}";
+
+    /** A CI system. It determines which claims identify a job. */
+    public enum Provider {
+        GITHUB("https://token.actions.githubusercontent.com"),
+        GITLAB("https://gitlab.com");
+
+        private final String issuer;
+
+        Provider(String issuer) {
+            this.issuer = issuer;
+        }
+
+        /** The issuer of the provider's hosted service. */
+        public String issuer() {
+            return issuer;
+        }
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** The audience that a token must name. It differs between clusters, so one cluster cannot use a token at another. */
+    public static String audience(String rootDigest) {
+        return "stackctl:" + rootDigest;
+    }
+
+    /** Whether signing keys may be fetched from the URL: over HTTPS, or from this host. */
+    public static boolean isSecure(String url) {
+        try {
+            var uri = new URI(url);
+            return uri.getHost() != null
+                    && uri.getUserInfo() == null
+                    && ("https".equals(uri.getScheme())
+                            || ("http".equals(uri.getScheme())
+                                    && List.of("127.0.0.1", "[::1]").contains(uri.getHost())));
+        } catch (URISyntaxException malformed) {
+            return false;
+        }
+    }
+
+    public boolean acceptsRef(String actual) {
+        return ref.map(pattern -> pattern.endsWith("*")
+                        ? actual.startsWith(pattern.substring(0, pattern.length() - 1))
+                        : actual.equals(pattern))
+                .orElse(true);
+    }
+
+    /** Explains why the rule is invalid. */
+    public Optional<String> problem() {
+        if (!name.matches(NAME)) {
+            return Optional.of("invalid rule name \"" + name + "\": use up to 40 letters, digits, _, . and -");
+        }
+        if (issuer.length() > TEXT_LENGTH
+                || !isSecure(issuer)
+                || issuer.endsWith("/")
+                || issuer.contains("?")
+                || issuer.contains("#")) {
+            return Optional.of(
+                    "invalid --issuer: expected an https:// URL without credentials, a query or a trailing slash, such as "
+                            + provider.issuer());
+        }
+        if (repositoryId <= 0) {
+            return Optional.of("invalid --repository-id " + repositoryId
+                    + ": expected the numeric ID of the repository or project");
+        }
+        if (ref.filter(pattern -> pattern.length() > TEXT_LENGTH || !pattern.matches("refs/[^*\\s]*\\*?"))
+                .isPresent()) {
+            return Optional.of(
+                    "invalid --ref: expected a full ref such as refs/heads/main, or a prefix such as 'refs/tags/v*'");
+        }
+        if (environment
+                .filter(text -> text.isEmpty() || text.length() > TEXT_LENGTH)
+                .isPresent()) {
+            return Optional.of("invalid --environment: expected a name of 1 to " + TEXT_LENGTH + " characters");
+        }
+        if (life.compareTo(LIFE_LEAST) < 0 || life.compareTo(LIFE_MOST) > 0) {
+            return Optional.of("invalid --valid: expected between " + LIFE_LEAST.toMinutes() + " minutes and "
+                    + LIFE_MOST.toHours() + " hours");
+        }
+        return grant.problem();
+    }
+}

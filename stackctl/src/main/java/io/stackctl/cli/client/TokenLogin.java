@@ -1,0 +1,114 @@
+package io.stackctl.cli.client;
+
+import com.google.protobuf.ByteString;
+import io.grpc.ManagedChannel;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.stackctl.cli.client.ClusterException.Reason;
+import io.stackctl.wire.proto.CertificateAuthorityGrpc;
+import io.stackctl.wire.proto.ExchangeTokenRequest;
+import io.stackctl.wire.proto.GetRootCertificateReply;
+import io.stackctl.wire.proto.GetRootCertificateRequest;
+import io.stackctl.wire.proto.TokenExchangeGrpc;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Exchanges an OIDC token for a client certificate. As in a join, the token is sent only after the manager is verified against the CA digest. */
+public final class TokenLogin {
+    private TokenLogin() {}
+
+    /** Returns the digest of a root certificate's PEM, as {@code sha256:HEX}. */
+    public static String digest(String root) {
+        try {
+            return "sha256:"
+                    + HexFormat.of()
+                            .formatHex(
+                                    MessageDigest.getInstance("SHA-256").digest(root.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /** {@code rule} is empty to let the manager choose. */
+    public static CertificateClient.Issued exchange(HostAddress.Tcp host, String digest, String token, String rule)
+            throws ClusterException, InterruptedException {
+        TcpConnection.probe(host);
+        try (var thread = new ConnectionThread()) {
+            var trust = verified(host, digest, authority(host, thread));
+            var key = ClientKey.create();
+            var request = ExchangeTokenRequest.newBuilder()
+                    .setToken(token)
+                    .setRule(rule)
+                    .setSigningRequest(ByteString.copyFrom(key.request()))
+                    .build();
+            var channel = TcpConnection.open(host, SslContextBuilder.forClient().trustManager(trust), thread);
+            return call(
+                    channel,
+                    () -> CertificateClient.issued(
+                            key,
+                            TokenExchangeGrpc.newBlockingStub(channel)
+                                    .withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS)
+                                    .exchangeToken(request)));
+        }
+    }
+
+    /** This connection is not authenticated, so it carries nothing but the public root certificate. */
+    private static GetRootCertificateReply authority(HostAddress.Tcp host, ConnectionThread thread)
+            throws ClusterException, InterruptedException {
+        var channel = TcpConnection.open(
+                host, SslContextBuilder.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE), thread);
+        try {
+            return call(
+                    channel,
+                    () -> CertificateAuthorityGrpc.newBlockingStub(channel)
+                            .withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS)
+                            .getRootCertificate(GetRootCertificateRequest.getDefaultInstance()));
+        } catch (ClusterException failure) {
+            // Every version of a manager serves this call, and no worker does.
+            throw failure.reason() == Reason.OTHER
+                    ? new ClusterException(
+                            Reason.NO_CLUSTER, host + " is not a swarm manager; specify a manager's address")
+                    : failure;
+        }
+    }
+
+    private static ManagerTrust verified(HostAddress.Tcp host, String digest, GetRootCertificateReply authority)
+            throws ClusterException {
+        if (!digest(authority.getRoot()).equals(digest)) {
+            throw new ClusterException(
+                    Reason.REFUSED,
+                    "the root certificate of " + host + " does not match the CA digest, so the token was not sent. "
+                            + "If the root was rotated, get the new digest with: stackctl swarm ca --digest");
+        }
+        if (authority.getClusterId().isEmpty()) {
+            throw new ClusterException(
+                    Reason.REFUSED,
+                    host + " is older than this CLI and does not accept OIDC tokens; upgrade the managers");
+        }
+        try {
+            var pem = new ByteArrayInputStream(authority.getRoot().getBytes(StandardCharsets.UTF_8));
+            return new ManagerTrust(host, authority.getClusterId(), List.of((X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(pem)));
+        } catch (CertificateException damaged) {
+            throw new ClusterException(
+                    Reason.REFUSED, "the root certificate of " + host + " is corrupt: " + damaged.getMessage());
+        }
+    }
+
+    private static <T> T call(ManagedChannel channel, Calls.Call<T> call)
+            throws ClusterException, InterruptedException {
+        try {
+            return Calls.retried(call);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+}

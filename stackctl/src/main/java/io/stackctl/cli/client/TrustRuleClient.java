@@ -1,0 +1,55 @@
+package io.stackctl.cli.client;
+
+import io.grpc.Channel;
+import io.stackctl.cluster.TrustRule;
+import io.stackctl.wire.FederationCodec;
+import io.stackctl.wire.proto.AddTrustRuleRequest;
+import io.stackctl.wire.proto.ListTrustRulesRequest;
+import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.TrustRulesGrpc;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** Adds, lists and removes trust rules. Calls behave as in {@link ClusterClient}. */
+public final class TrustRuleClient {
+    private final Channel channel;
+
+    TrustRuleClient(Channel channel) {
+        this.channel = channel;
+    }
+
+    /** Returns the digest of the root certificate. */
+    public String add(TrustRule rule) throws ClusterException, InterruptedException {
+        var request = AddTrustRuleRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setRule(FederationCodec.toMessage(rule))
+                .build();
+        return Calls.retried(() -> stub().addTrustRule(request).getRootDigest());
+    }
+
+    public List<TrustRule> list() throws ClusterException, InterruptedException {
+        return Calls.retried(() -> {
+            var rules = new ArrayList<TrustRule>();
+            for (var message : stub().listTrustRules(ListTrustRulesRequest.getDefaultInstance())
+                    .getRulesList()) {
+                rules.add(FederationCodec.rule(message));
+            }
+            return rules;
+        });
+    }
+
+    /** Returns one result per name. */
+    public List<Responses.RemovedContent> remove(List<String> names) throws ClusterException, InterruptedException {
+        var request = RemoveContentsRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .addAllNamesOrIds(names)
+                .build();
+        return ResponseMessages.removals(Calls.retried(() -> stub().removeTrustRules(request)));
+    }
+
+    private TrustRulesGrpc.TrustRulesBlockingStub stub() {
+        return TrustRulesGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+}

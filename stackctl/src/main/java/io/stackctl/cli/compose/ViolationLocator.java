@@ -1,0 +1,86 @@
+package io.stackctl.cli.compose;
+
+import io.stackctl.policy.Violation;
+import io.stackctl.yaml.ScalarValue;
+import io.stackctl.yaml.Span;
+import io.stackctl.yaml.Yaml;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds where the compose files contain a setting that the manager refused. The manager sees only the spec, so it cannot know. */
+record ViolationLocator(String stack, Yaml.Mapping tree) {
+    /** Returns the entry, or else its key, or else the object. Empty if the files do not define the object. */
+    Optional<Span> locate(Violation violation) {
+        return objects(violation.section(), violation.name())
+                .findFirst()
+                .map(object ->
+                        setting(object.value(), violation).orElse(object.key().span()));
+    }
+
+    private Optional<Span> setting(Yaml object, Violation violation) {
+        var key = violation.key();
+        var mode = key.equals("networks") ? entry(object, "network_mode") : Optional.<Yaml.Entry>empty();
+        // A service refers to a network, secret or config by its key, which may differ from its name in the cluster.
+        var names = Stream.concat(
+                        Stream.of(violation.item()),
+                        objects(key, violation.item()).map(named -> named.key().name()))
+                .toList();
+        return mode.or(() -> entry(object, key))
+                .or(() -> key.equals("gpus") ? entry(object, "deploy") : Optional.empty())
+                .map(setting -> item(setting.value(), key.equals("volumes") ? "target" : "source", names)
+                        .orElse(setting.key().span()));
+    }
+
+    private static Optional<Span> item(Yaml setting, String identifier, List<String> names) {
+        return switch (setting) {
+            case Yaml.Sequence sequence ->
+                sequence.items().stream()
+                        .filter(item -> text(entry(item, identifier)
+                                        .map(Yaml.Entry::value)
+                                        .orElse(item))
+                                .filter(text -> names.stream().anyMatch(name -> isSpelling(text, name)))
+                                .isPresent())
+                        .findFirst()
+                        .map(Yaml::span);
+            case Yaml.Mapping mapping ->
+                names.stream()
+                        .flatMap(name -> mapping.entry(name).stream())
+                        .findFirst()
+                        .map(entry -> entry.key().span());
+            case Yaml.Scalar _ -> Optional.empty();
+        };
+    }
+
+    /** Covers the short syntax of devices and the spellings of capabilities. */
+    private static boolean isSpelling(String text, String name) {
+        return text.equals(name)
+                || text.startsWith(name + ":")
+                || text.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", "").equals(name);
+    }
+
+    /** The entries of a top-level section that have this name in the cluster. */
+    private Stream<Yaml.Entry> objects(String section, String name) {
+        return tree.get(section).stream()
+                .flatMap(objects ->
+                        objects instanceof Yaml.Mapping mapping ? mapping.entries().values().stream() : Stream.empty())
+                .filter(object -> entry(object.value(), "name")
+                        .or(() ->
+                                entry(object.value(), "external").flatMap(external -> entry(external.value(), "name")))
+                        .flatMap(given -> text(given.value()))
+                        .map(name::equals)
+                        .orElseGet(() -> name.equals(object.key().name())
+                                || name.equals(stack + "_" + object.key().name())));
+    }
+
+    private static Optional<Yaml.Entry> entry(Yaml node, String key) {
+        return node instanceof Yaml.Mapping mapping ? mapping.entry(key) : Optional.empty();
+    }
+
+    private static Optional<String> text(Yaml node) {
+        return node instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Text(var text)
+                ? Optional.of(text)
+                : Optional.empty();
+    }
+}
