@@ -4,7 +4,7 @@
 # Option lists are split at spaces, but never expanded as file patterns.
 set -euf
 
-scratch=$(mktemp -d "$RUNNER_TEMP/stackctl.XXXXXXXX")
+scratch=$(mktemp -d -p "$RUNNER_TEMP")
 trap 'rm -rf "$scratch"' EXIT
 trap 'exit 130' INT TERM
 export STACKCTL_CERTIFICATE="$scratch/job.pem"

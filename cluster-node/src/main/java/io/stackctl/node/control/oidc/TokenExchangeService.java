@@ -1,7 +1,5 @@
 package io.stackctl.node.control.oidc;
 
-import com.nimbusds.jose.KeySourceException;
-import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
@@ -30,6 +28,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -46,8 +45,9 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
     private final ElectedLeader leader;
     private final Certificates certificates;
     private final InstantSource clock;
-    private final TokenVerifier verifier = new TokenVerifier();
+
     private final Semaphore running = new Semaphore(OidcLimits.CONCURRENT);
+    private Optional<TokenVerifier> verifier = Optional.empty();
 
     public TokenExchangeService(
             Publisher publisher,
@@ -136,22 +136,29 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
                 .map(TrustRule::audience)
                 .toList();
         try {
-            return verifier.verify(token, issuers, audiences, clock.instant());
+            return verifier().verify(token, issuers, audiences, clock.instant());
         } catch (TokenException rejected) {
             LOG.info("refused an OIDC token from {}: {}", Caller.host(Caller.current()), rejected.getMessage());
             throw denied(rejected);
-        } catch (RateLimitReachedException tooSoon) {
-            throw Status.UNAVAILABLE
-                    .withDescription(
-                            "the leader has no signing key for the token, and has just asked the issuer; try again, or check the leader's log")
-                    .asException();
-        } catch (KeySourceException unreachable) {
+        } catch (IssuerException unreachable) {
+            if (unreachable.throttled()) {
+                throw Status.UNAVAILABLE
+                        .withDescription(
+                                "the leader has no signing key for the token, and has just asked the issuer; try again, or check the leader's log")
+                        .asException();
+            }
             LOG.warn("cannot fetch the signing keys of an OIDC issuer: {}", unreachable.getMessage());
             throw Status.FAILED_PRECONDITION
                     .withDescription(
                             "the leader cannot fetch the signing keys of the token's issuer; its log has the cause")
                     .asException();
         }
+    }
+
+    /** Created on first use, so that a cluster without CI jobs never loads the JWT library. */
+    private synchronized TokenVerifier verifier() {
+        verifier = verifier.or(() -> Optional.of(new TokenVerifier()));
+        return verifier.orElseThrow();
     }
 
     private static StatusException denied(TokenException why) {

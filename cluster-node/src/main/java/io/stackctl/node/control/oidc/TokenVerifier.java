@@ -3,6 +3,7 @@ package io.stackctl.node.control.oidc;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
@@ -24,10 +25,10 @@ final class TokenVerifier {
      * Verifies a token.
      *
      * @param issuers the trusted issuers; no other address is contacted
-     * @throws KeySourceException if the issuer's keys cannot be fetched now
+     * @throws IssuerException if the issuer's keys cannot be fetched now
      */
     JobToken verify(String text, Collection<String> issuers, List<String> audiences, Instant now)
-            throws TokenException, KeySourceException {
+            throws TokenException, IssuerException {
         var claims = signed(text, issuers);
         if (Stream.of("jti", "iat", "exp").anyMatch(claim -> claims.getClaim(claim) == null)) {
             throw new TokenException("the token lacks one of the claims jti, iat and exp");
@@ -49,7 +50,7 @@ final class TokenVerifier {
         return new JobToken(claims, ends.plus(OidcLimits.CLOCK_SKEW));
     }
 
-    private JWTClaimsSet signed(String text, Collection<String> issuers) throws TokenException, KeySourceException {
+    private JWTClaimsSet signed(String text, Collection<String> issuers) throws TokenException, IssuerException {
         if (text.length() > OidcLimits.TOKEN_LENGTH) {
             throw new TokenException("the token is longer than " + OidcLimits.TOKEN_LENGTH + " characters");
         }
@@ -69,7 +70,7 @@ final class TokenVerifier {
         } catch (ParseException malformed) {
             throw new TokenException("the token is not a signed JWT");
         } catch (KeySourceException unavailable) {
-            throw unavailable;
+            throw new IssuerException(unavailable, unavailable instanceof RateLimitReachedException);
         } catch (BadJOSEException | JOSEException forged) {
             throw new TokenException("the token is not signed with a current RS256 key of its issuer");
         }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
@@ -32,7 +31,7 @@ class TokenVerifierTest {
         issuer.close();
     }
 
-    private JobToken verify(String token, Duration later) throws TokenException, KeySourceException {
+    private JobToken verify(String token, Duration later) throws TokenException, IssuerException {
         return verifier.verify(
                 token, List.of(issuer.url()), List.of(AUDIENCE), Instant.now().plus(later));
     }
@@ -107,7 +106,7 @@ class TokenVerifierTest {
                 .containsExactly(AUDIENCE);
         // Which of the two depends on whether another fetch is permitted yet.
         assertThatThrownBy(() -> verify(old, Duration.ZERO))
-                .isInstanceOfAny(TokenException.class, KeySourceException.class);
+                .isInstanceOfAny(TokenException.class, IssuerException.class);
     }
 
     @Test
@@ -116,6 +115,6 @@ class TokenVerifierTest {
         var token = issuer.sign(issuer.github(AUDIENCE).issuer(missing));
 
         assertThatThrownBy(() -> verifier.verify(token, List.of(missing), List.of(AUDIENCE), Instant.now()))
-                .isInstanceOf(KeySourceException.class);
+                .isInstanceOf(IssuerException.class);
     }
 }
