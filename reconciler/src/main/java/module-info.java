@@ -9,6 +9,7 @@ module io.stackctl.reconciler {
     requires static transitive org.jspecify;
 
     exports io.stackctl.spec;
+    exports io.stackctl.spec.archive;
     exports io.stackctl.spec.limits;
     exports io.stackctl.cluster;
     exports io.stackctl.release;

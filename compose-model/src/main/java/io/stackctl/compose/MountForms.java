@@ -1,6 +1,7 @@
 package io.stackctl.compose;
 
 import io.stackctl.diagnostic.Code;
+import io.stackctl.yaml.ScalarValue;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.Optional;
 
 /** Normalizes a service volume to long syntax and makes host paths absolute. */
 final class MountForms {
+    private static final String CREATE = "create_host_path";
     private static final Form LONG = Forms.mapping(Map.of(
             "type",
             Forms::text,
@@ -22,7 +24,11 @@ final class MountForms {
             "consistency",
             Forms::text,
             "bind",
-            Forms.mapping(Map.of("propagation", Forms::text, "create_host_path", Forms.ours(Forms::flag))),
+            Forms.mapping(Map.of("propagation", Forms::text, CREATE, Forms.ours(MountForms::create))),
+            "x-bind",
+            Forms::text,
+            "x-owner",
+            MountForms::owner,
             "volume",
             Forms.mapping(Map.of("nocopy", Forms::flag, "subpath", Forms::text, "labels", Forms.ours(Forms::pairs))),
             "tmpfs",
@@ -54,7 +60,8 @@ final class MountForms {
                                 Code.IGNORED_KEY,
                                 "volume option `" + option + "` is not supported",
                                 "it is ignored"));
-                yield Optional.of(longForm(parsed, span));
+                Yaml.Mapping mount = longForm(parsed, span);
+                yield Optional.of(parsed.bind() && context.reading() == Reading.PROJECT ? created(mount) : mount);
             }
         };
     }
@@ -65,7 +72,32 @@ final class MountForms {
                 .orElse("write source:target:options");
     }
 
-    private static Yaml longForm(VolumeSyntax.Parsed parsed, Span span) {
+    /** A project keeps {@code false}, because its default can be true. */
+    private static Optional<Yaml> create(Yaml value, Context context) {
+        return context.reading() == Reading.PROJECT ? Optional.of(value) : Forms.flag(value, context);
+    }
+
+    private static Optional<Yaml> owner(Yaml value, Context context) {
+        return Forms.given(value).matches("[0-9]{1,9}(:[0-9]{1,9})?")
+                ? Forms.text(value, context)
+                : context.refuse(
+                        value.span(),
+                        Code.INVALID_VALUE,
+                        "`x-owner` must be a numeric user ID, with an optional group ID",
+                        "for example, `\"1000:1000\"`");
+    }
+
+    /** Makes {@code create_host_path} default to true. */
+    private static Yaml.Mapping created(Yaml.Mapping mount) {
+        Yaml.Mapping bind = mount.get("bind")
+                .flatMap(ValueReader::asMapping)
+                .orElseGet(() -> Yaml.Mapping.of(List.of(), mount.span()));
+        return bind.get(CREATE).isPresent()
+                ? mount
+                : mount.with("bind", bind.with(CREATE, Yaml.Scalar.bool(true, mount.span())));
+    }
+
+    private static Yaml.Mapping longForm(VolumeSyntax.Parsed parsed, Span span) {
         List<Yaml.Entry> entries = new ArrayList<>();
         entries.add(entry("type", Yaml.Scalar.text(parsed.bind() ? "bind" : "volume", span)));
         parsed.source().ifPresent(source -> entries.add(entry("source", Yaml.Scalar.text(source, span))));
@@ -100,7 +132,13 @@ final class MountForms {
         Span span = reader.valueSpan("source");
         String path = expandHome(source.get(), span, context);
         boolean absolute = PathNames.isAbsolute(path) || PathNames.isAbsoluteOnWindows(path);
-        return Optional.of(mount.with("source", Yaml.Scalar.text(absolute ? path : context.absolute(path), span)));
+        String resolved = absolute ? path : context.absolute(path);
+        if (context.reading() != Reading.PROJECT) {
+            return Optional.of(mount.with("source", Yaml.Scalar.text(resolved, span)));
+        }
+        // Only the written form shows whether a path means the project's files or the node's.
+        Yaml.Mapping bind = mount.with("source", new Yaml.Scalar(new ScalarValue.Text(resolved), span, source));
+        return Optional.of(absolute ? bind : created(bind));
     }
 
     private static String expandHome(String path, Span span, Context context) {

@@ -102,7 +102,10 @@ final class ServiceBinder {
                                         volume.pairs("labels"))),
                         mount.mappingAt("tmpfs")
                                 .map(tmpfs -> new Mount.TmpfsOptions(
-                                        mount.keySpan("tmpfs"), tmpfs.number("size"), tmpfs.number("mode")))));
+                                        mount.keySpan("tmpfs"), tmpfs.number("size"), tmpfs.number("mode")))),
+                mount.written("source")
+                        .map(written ->
+                                new Mount.ProjectBind(written, mount.located("x-bind"), mount.located("x-owner"))));
     }
 
     private static List<FileUse> fileUses(ValueReader service, String key) {

@@ -61,6 +61,12 @@ final class ValueReader {
         return mapping.get(key).flatMap(Forms::print);
     }
 
+    /** Returns the text that a normalized value was derived from, where its form has kept that. */
+    Optional<String> written(String key) {
+        return mapping.get(key)
+                .flatMap(value -> value instanceof Yaml.Scalar scalar ? scalar.template() : Optional.empty());
+    }
+
     boolean flag(String key) {
         return mapping.get(key).filter(ValueReader::isTrue).isPresent();
     }

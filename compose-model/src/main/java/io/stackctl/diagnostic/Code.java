@@ -81,7 +81,10 @@ public enum Code {
     EMPTY_VALUE_FILLED(Severity.WARNING),
     AWAITED_SERVICE_RESTARTS(Severity.WARNING),
     LOCAL_BIND(Severity.WARNING),
-    BIND_NOT_CREATED(Severity.NOTE);
+    BIND_NOT_CREATED(Severity.NOTE),
+    UNCLEAR_BIND(Severity.ERROR),
+    INVALID_BIND(Severity.ERROR),
+    FILES_NOT_UPLOADED(Severity.WARNING);
 
     private final Severity severity;
     private final String slug;

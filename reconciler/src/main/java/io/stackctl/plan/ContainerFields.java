@@ -10,6 +10,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Naming;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.Privileges;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -102,7 +103,10 @@ final class ContainerFields {
 
     /** Abbreviates a version to a length that still distinguishes it. */
     static String shortened(String version) {
-        return version.length() <= 12 ? version : version.substring(0, 12);
+        var digest = version.startsWith(ArchiveConfigs.DRIVER + ":")
+                ? version.substring(ArchiveConfigs.DRIVER.length() + 1)
+                : version;
+        return digest.length() <= 12 ? digest : digest.substring(0, 12);
     }
 
     private static String mount(MountSpec mount) {

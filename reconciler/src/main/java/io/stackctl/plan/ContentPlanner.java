@@ -8,6 +8,7 @@ import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.spec.ContentVersion;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,13 +92,35 @@ final class ContentPlanner {
                     subject,
                     ContainerFields.shortened(current.get().version().value()),
                     ContainerFields.shortened(version.value()),
-                    usedBy(wanted.name()));
+                    usedBy(wanted.name()),
+                    ArchiveConfigs.isArchive(version)
+                            ? changedFiles(wanted, current.get().version(), version)
+                            : List.of());
         }
         if (!current.get().labels().equals(wanted.labels())) {
             return new PlanStep.Change(
                     subject, SpecDiff.betweenLabels(current.get().labels(), wanted.labels()), Effect.IN_PLACE);
         }
         return new PlanStep.Keep(subject, PlanStep.Keep.Reason.UNCHANGED);
+    }
+
+    private List<FieldChange> changedFiles(Wanted wanted, ContentVersion before, ContentVersion after) {
+        var source = wanted.labels().getOrDefault(ArchiveConfigs.SOURCE_LABEL, wanted.name());
+        return content(wanted.name(), before)
+                .flatMap(old -> content(wanted.name(), after).map(now -> ArchiveDiff.between(source, old, now)))
+                .orElse(List.of());
+    }
+
+    private Optional<Bytes> content(String config, ContentVersion version) {
+        return draft.contents()
+                .get(new Contents.Key(kind, config, version))
+                .or(() -> draft.state()
+                        .configs()
+                        .values()
+                        .filter(stored ->
+                                stored.name().equals(config) && stored.version().equals(version))
+                        .findFirst()
+                        .map(StoredConfig::content));
     }
 
     private List<String> usedBy(String name) {
@@ -159,13 +182,27 @@ final class ContentPlanner {
     }
 
     private void leftFile(ContentRow row) {
-        if (draft.options().prune() && !stillNamed(row.name())) {
+        // No file declares an archive, so it leaves with the last bind that uses it.
+        boolean unusedArchive = ArchiveConfigs.isArchive(row.version()) && !usedByKeptService(row.name());
+        if ((draft.options().prune() || unusedArchive) && !stillNamed(row.name())) {
             // The object itself is deleted once no task or retained revision needs it.
             draft.steps.add(new PlanStep.Remove(row.subject(), 0, PlanStep.Remove.Reason.PRUNED));
         } else {
             draft.steps.add(new PlanStep.Keep(row.subject(), PlanStep.Keep.Reason.LEFT_FILE));
             addToRevision(row.id());
         }
+    }
+
+    /** Whether a service that is no longer in the compose files references the name. */
+    private boolean usedByKeptService(String name) {
+        return draft.state()
+                .services()
+                .values()
+                .filter(service -> !service.removing() && !service.preDeploy() && draft.owns(service.stack()))
+                .filter(service -> draft.spec().services().stream()
+                        .noneMatch(spec -> spec.name().equals(service.name())))
+                .flatMap(service -> ContentRow.references(draft.state().spec(service), kind).stream())
+                .anyMatch(file -> file.name().equals(name));
     }
 
     /** A compose file may declare an object that the stack created as external. Exported stacks do. */

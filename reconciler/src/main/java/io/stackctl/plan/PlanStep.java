@@ -16,10 +16,21 @@ public sealed interface PlanStep {
         }
     }
 
-    /** A secret or config gets new content. {@code usedBy} lists the names of the services that use it. */
-    record NewVersion(Subject subject, String before, String after, List<String> usedBy) implements PlanStep {
+    /**
+     * A secret or config gets new content.
+     *
+     * @param usedBy the names of the services that use it
+     * @param files the files that change, if the config is an archive of project files
+     */
+    record NewVersion(Subject subject, String before, String after, List<String> usedBy, List<FieldChange> files)
+            implements PlanStep {
         public NewVersion {
             usedBy = List.copyOf(usedBy);
+            files = List.copyOf(files);
+        }
+
+        public NewVersion(Subject subject, String before, String after, List<String> usedBy) {
+            this(subject, before, after, usedBy, List.of());
         }
     }
 

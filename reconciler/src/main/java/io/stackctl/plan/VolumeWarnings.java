@@ -6,6 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Task;
 import io.stackctl.schedule.Capacity;
+import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -128,9 +129,11 @@ final class VolumeWarnings {
 
     /** Warns if a service stores data on a node's local disk but may be scheduled on other nodes. */
     private Optional<String> staysBehind(PlannedService planned) {
-        var volumes = named(planned.spec())
-                .filter(volume -> volume.onNodeDisk() && !volume.disposable())
-                .map(volume -> volume.name().orElseThrow())
+        var volumes = Stream.concat(
+                        named(planned.spec())
+                                .filter(volume -> volume.onNodeDisk() && !volume.disposable())
+                                .map(volume -> volume.name().orElseThrow()),
+                        DataDirectory.of(planned.spec()).stream().map(DataDirectory::volume))
                 .distinct()
                 .toList();
         boolean moves = planned.spec().mode() instanceof Mode.Replicated(int replicas) && replicas > 0;

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Restart;
@@ -73,7 +74,10 @@ public final class Rebalance {
                 .map(MountSpec.Volume.class::cast)
                 .filter(volume -> volume.onNodeDisk() && !volume.disposable())
                 .findFirst()
-                .flatMap(MountSpec.Volume::name);
+                .flatMap(MountSpec.Volume::name)
+                .or(() -> DataDirectory.of(spec).stream()
+                        .map(DataDirectory::volume)
+                        .findFirst());
     }
 
     private void look(Task task) {

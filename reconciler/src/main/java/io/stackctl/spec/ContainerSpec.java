@@ -87,6 +87,14 @@ public record ContainerSpec(
         return copy(copy -> copy.command = other);
     }
 
+    public ContainerSpec withMounts(List<MountSpec> others) {
+        return copy(copy -> copy.mounts = others);
+    }
+
+    public ContainerSpec withLabels(SortedMap<String, String> others) {
+        return copy(copy -> copy.labels = others);
+    }
+
     public ContainerSpec withImage(String other) {
         return copy(copy -> copy.image = other);
     }

@@ -7,6 +7,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.schedule.Constraints;
+import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.PortSpec;
@@ -239,10 +240,11 @@ public final class VolumeAffinity {
 
     private boolean replicasShare() {
         return spec.container().mounts().stream()
-                .anyMatch(mount -> mount instanceof MountSpec.Volume volume
-                        && volume.onNodeDisk()
-                        && volume.shared()
-                        && !volume.disposable());
+                        .anyMatch(mount -> mount instanceof MountSpec.Volume volume
+                                && volume.onNodeDisk()
+                                && volume.shared()
+                                && !volume.disposable())
+                || !DataDirectory.of(spec).isEmpty();
     }
 
     private boolean writes() {

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Platform;
@@ -28,14 +29,14 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
     /** Bounds the work of one template; a name needs a few steps. */
     private static final long TEMPLATE_WORK = 10_000;
 
-    /** Whether the spec mounts any named, node-local volume. Cheaper than {@link #of}. */
+    /** Whether the spec mounts any named, node-local volume or data directory. Cheaper than {@link #of}. */
     public static boolean any(ServiceSpec spec) {
         for (var mount : spec.container().mounts()) {
             if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk()) {
                 return true;
             }
         }
-        return false;
+        return !DataDirectory.of(spec).isEmpty();
     }
 
     /** Whether the spec is that of a job, a pre-deploy command or a {@code run}. Their slots have no data of their own. */
@@ -53,6 +54,14 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
                         .ifPresent(name ->
                                 mounts.merge(name, new VolumeMount(name, volume.readOnly(), pins), VolumeMount::both));
             }
+        }
+        for (var directory : DataDirectory.of(spec)) {
+            mounts.put(
+                    directory.volume(),
+                    new VolumeMount(
+                            directory.volume(),
+                            directory.readOnly(),
+                            !spec.mode().onEachNode()));
         }
         return List.copyOf(mounts.values());
     }

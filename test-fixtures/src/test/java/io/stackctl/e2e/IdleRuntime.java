@@ -37,7 +37,17 @@ final class IdleRuntime implements ContainerRuntime {
     private final Map<String, Container> containers = new ConcurrentHashMap<>();
 
     private final Map<String, NetworkAssignment> networks = new ConcurrentHashMap<>();
+    private final Map<String, ContainerDefinition> definitions = new ConcurrentHashMap<>();
     private volatile boolean silent;
+
+    /** The definitions of the running containers. */
+    List<ContainerDefinition> running() {
+        return definitions.values().stream()
+                .filter(definition -> inspect(definition.name())
+                        .filter(state -> state.condition() == Condition.RUNNING)
+                        .isPresent())
+                .toList();
+    }
 
     /** Simulates an engine that has stopped or hangs. Its containers remain. */
     void silent(boolean now) {
@@ -93,6 +103,7 @@ final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public Created create(ContainerDefinition order) {
+        definitions.put(order.name(), order);
         containers.putIfAbsent(
                 order.name(), new Container(order.name(), order.task(), order.labels(), Condition.CREATED));
         return new Created(order.name(), List.of());

@@ -5,6 +5,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
@@ -137,7 +138,19 @@ final class DataStays implements Invariant {
     }
 
     private static Stream<MountSpec.Volume> volumes(ServiceSpec spec) {
-        return spec.container().mounts().stream().map(MountSpec.Volume.class::cast);
+        // The model treats a stack's one data directory, /srv/STACK, as the volume that records its location.
+        return spec.container().mounts().stream()
+                .map(mount -> mount instanceof MountSpec.Bind bind
+                        ? new MountSpec.Volume(
+                                Optional.of(
+                                        bind.source().substring("/srv/".length()) + "_" + ServiceFile.DATA_DIRECTORY),
+                                bind.target(),
+                                bind.readOnly(),
+                                false,
+                                Optional.empty(),
+                                Immutable.emptyMap(),
+                                Optional.empty())
+                        : (MountSpec.Volume) mount);
     }
 
     private static String name(MountSpec.Volume volume) {

@@ -91,6 +91,9 @@ final class Handlers {
                 .addSecretContents(NamedContentMessage.newBuilder()
                         .setName(file.secret())
                         .setContent(ByteString.copyFromUtf8("password " + file.password())));
+        file.uploads()
+                .forEach((name, archive) -> message.addConfigContents(
+                        NamedContentMessage.newBuilder().setName(name).setContent(ByteString.copyFrom(archive))));
         var state = world.leader.asked();
         if (deploy.reviewed()
                 && RequestReader.read(message.build(), state).preview(state) instanceof Planned.Accepted(var plan)) {

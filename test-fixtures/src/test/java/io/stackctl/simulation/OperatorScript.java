@@ -31,6 +31,11 @@ final class OperatorScript {
     private final SplittableRandom storage;
 
     private final boolean volumes;
+
+    /** Draws the binds of a project, so that they do not change the other choices of a seed. */
+    private final SplittableRandom project;
+
+    private final boolean binds;
     private final Map<String, StackFile> files = new TreeMap<>();
     private final List<OperatorCommand> script = new ArrayList<>();
     private final boolean twoStacks;
@@ -42,6 +47,8 @@ final class OperatorScript {
         random = new SplittableRandom(seed * 47 + 19);
         storage = new SplittableRandom(seed * 53 + 7);
         volumes = storage.nextInt(3) == 0;
+        project = new SplittableRandom(seed * 59 + 11);
+        binds = project.nextInt(3) == 0;
         twoStacks = oneIn(4);
         migrations = oneIn(2);
     }
@@ -160,6 +167,11 @@ final class OperatorScript {
                 service.dependsOn = "";
             }
         });
+        for (var service : services.values()) {
+            if (binds && project.nextInt(3) == 0) {
+                service.upload = project.nextInt(3);
+            }
+        }
         int password = before == null ? 0 : before.password() + (oneIn(6) ? 1 : 0);
         var file = new StackFile(stack, services, password, (before != null && before.internal()) != oneIn(30));
         files.put(stack, file);
@@ -202,7 +214,8 @@ final class OperatorScript {
         service.startFirst = oneIn(4);
         service.rollsBack = oneIn(4);
         for (int i = volumes ? storage.nextInt(3) : 0; i > 0; i--) {
-            service.volumes.add(VOLUMES.get(storage.nextInt(VOLUMES.size())));
+            var volume = VOLUMES.get(storage.nextInt(VOLUMES.size()));
+            service.volumes.add(binds && volume.equals("logs") ? ServiceFile.DATA_DIRECTORY : volume);
             service.readOnly = storage.nextInt(6) == 0;
         }
         return service;

@@ -2,7 +2,11 @@ package io.stackctl.simulation;
 
 import io.stackctl.cluster.Service;
 import io.stackctl.spec.Mode;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.wire.ArchiveCodec;
 import java.util.List;
+import java.util.Optional;
 
 /** Compares the services of one stack with what a file asks for. */
 record RunningServices(World world, String stack) {
@@ -22,6 +26,7 @@ record RunningServices(World world, String stack) {
                                         .mapToInt(port -> port.published().orElseThrow())
                                         .sum()
                                 == wanted.port)
+                        .filter(spec -> hasUpload(spec, wanted))
                         .isPresent();
     }
 
@@ -47,5 +52,22 @@ record RunningServices(World world, String stack) {
                         && service.name().startsWith(stack + "_")
                         && !service.name().contains(StackModel.RUN))
                 .toList();
+    }
+
+    /** Whether the spec mounts the wanted version of the project file, and the cluster still stores that version. */
+    private boolean hasUpload(ServiceSpec spec, ServiceFile wanted) {
+        var mounted = spec.container().configs().stream()
+                .filter(ArchiveConfigs::isArchive)
+                .findFirst();
+        if (wanted.upload == 0 || mounted.isEmpty()) {
+            return wanted.upload == 0 && mounted.isEmpty();
+        }
+        var version = ArchiveCodec.version(wanted.manifest());
+        return mounted.get().version().equals(Optional.of(version))
+                && world.state
+                        .configs()
+                        .values()
+                        .anyMatch(config -> config.name().equals(mounted.get().name())
+                                && config.version().equals(version));
     }
 }

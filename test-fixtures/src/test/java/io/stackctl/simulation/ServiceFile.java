@@ -3,6 +3,7 @@ package io.stackctl.simulation;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.ContainerSpec;
+import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
@@ -13,12 +14,17 @@ import io.stackctl.spec.Rollout;
 import io.stackctl.spec.Schedule;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.spec.archive.Manifest;
+import io.stackctl.wire.ArchiveCodec;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -28,6 +34,9 @@ final class ServiceFile {
     static final String EXTERNAL_NETWORK = "shared";
     static final String EXTERNAL_SECRET = "token";
     static final String EXTERNAL_CONFIG = "settings";
+
+    /** The volume that is a bound directory of the host. */
+    static final String DATA_DIRECTORY = "path.srv";
 
     enum Kind {
         REPLICATED,
@@ -61,6 +70,9 @@ final class ServiceFile {
     /** The only node that its constraints allow; empty for any. */
     String node = "";
 
+    /** The version of a project file that the service binds; 0 for none. */
+    int upload;
+
     ServiceFile copy() {
         var copy = new ServiceFile();
         copy.kind = kind;
@@ -77,6 +89,7 @@ final class ServiceFile {
         copy.volumes = new TreeSet<>(volumes);
         copy.readOnly = readOnly;
         copy.node = node;
+        copy.upload = upload;
         return copy;
     }
 
@@ -113,15 +126,40 @@ final class ServiceFile {
         if (externals) {
             secrets.add(file(EXTERNAL_SECRET));
         }
-        return labelled(
-                spec.withContainer(mounting(spec.container(), stack)
-                        .withFiles(secrets, spec.container().configs())),
-                stack);
+        var configs = new ArrayList<>(spec.container().configs());
+        if (upload != 0) {
+            configs.add(file(archiveName(stack, name)));
+        }
+        return labelled(spec.withContainer(mounting(spec.container(), stack).withFiles(secrets, configs)), stack);
+    }
+
+    static String archiveName(String stack, String service) {
+        return stack + "_files." + service;
+    }
+
+    byte[] archive() {
+        return ArchiveCodec.pack(manifest(), List.of(content()));
+    }
+
+    Manifest manifest() {
+        return new Manifest(List.of(
+                new ArchiveEntry.Regular(ArchiveEntry.ROOT, 0644, content().length, ArchiveCodec.digest(content()))));
+    }
+
+    private byte[] content() {
+        return ("version " + upload).getBytes(StandardCharsets.UTF_8);
     }
 
     private ContainerSpec mounting(ContainerSpec container, String stack) {
         var mounts = new ArrayList<MountSpec>();
+        var containerLabels = new TreeMap<>(container.labels());
         for (var name : volumes) {
+            if (name.equals(DATA_DIRECTORY)) {
+                containerLabels.put(Namespace.LABEL, stack);
+                containerLabels.put(DataDirectory.LABEL + "srv", "/srv/" + stack);
+                mounts.add(new MountSpec.Bind("/srv/" + stack, "/srv", readOnly, Optional.empty(), true));
+                continue;
+            }
             var labels =
                     name.equals("cache") ? Map.of(MountSpec.Volume.DISPOSABLE_LABEL, "true") : Map.<String, String>of();
             mounts.add(new MountSpec.Volume(
@@ -133,21 +171,7 @@ final class ServiceFile {
                     Immutable.sorted(labels),
                     Optional.empty()));
         }
-        return new ContainerSpec(
-                container.image(),
-                container.command(),
-                container.naming(),
-                container.labels(),
-                mounts,
-                container.secrets(),
-                container.configs(),
-                container.healthcheck(),
-                container.stopSignal(),
-                container.stopGrace(),
-                container.privileges(),
-                container.access(),
-                container.logDriver(),
-                container.pull());
+        return container.withMounts(mounts).withLabels(containerLabels);
     }
 
     private ServiceSpec labelled(ServiceSpec spec, String stack) {
@@ -201,7 +225,8 @@ final class ServiceFile {
                 + (externals ? " externals" : "")
                 + (reserves ? " reserves" : "")
                 + volumes.stream().map(" volume="::concat).collect(Collectors.joining())
-                + (readOnly ? " read-only" : "") + (node.isEmpty() ? "" : " node=" + node)
+                + (readOnly ? " read-only" : "") + (upload == 0 ? "" : " upload=" + upload)
+                + (node.isEmpty() ? "" : " node=" + node)
                 + (startFirst ? " start-first" : "")
                 + (rollsBack ? " failure_action=rollback" : "");
     }

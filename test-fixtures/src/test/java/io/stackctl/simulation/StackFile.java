@@ -1,11 +1,13 @@
 package io.stackctl.simulation;
 
+import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +34,24 @@ record StackFile(String stack, SortedMap<String, ServiceFile> services, int pass
                 hasSecret()
                         ? List.of(new SecretSpec(secret(), labels(), Optional.empty(), Optional.empty()))
                         : List.of(),
-                List.of(),
+                uploads().keySet().stream()
+                        .map(name ->
+                                new ConfigSpec(name, labels(), Optional.empty(), Optional.of(ArchiveConfigs.DRIVER)))
+                        .toList(),
                 externals ? List.of(ServiceFile.EXTERNAL_NETWORK) : List.of(),
                 externals ? List.of(ServiceFile.EXTERNAL_SECRET) : List.of(),
                 externals ? List.of(ServiceFile.EXTERNAL_CONFIG) : List.of());
+    }
+
+    /** The archives of the services that bind a project file, by config name. */
+    SortedMap<String, byte[]> uploads() {
+        var uploads = new TreeMap<String, byte[]>();
+        services.forEach((name, service) -> {
+            if (service.upload != 0) {
+                uploads.put(ServiceFile.archiveName(stack, name), service.archive());
+            }
+        });
+        return uploads;
     }
 
     NetworkSpec network() {

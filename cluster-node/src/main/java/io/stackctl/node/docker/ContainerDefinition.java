@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * {@code mounts} and {@code hostname} override those of the spec.
  *
  * @param task the task ID
- * @param files host files that are bind-mounted read-only into the container
+ * @param files host files that are bind-mounted into the container
  * @param mountsOf the ID of another container whose mounts this container also gets
  */
 public record ContainerDefinition(
@@ -69,7 +69,11 @@ public record ContainerDefinition(
     }
 
     /** A host file that is mounted at {@code target} in the container. */
-    public record FileBind(Path source, String target) {}
+    public record FileBind(Path source, String target, boolean readOnly) {
+        public FileBind(Path source, String target) {
+            this(source, target, true);
+        }
+    }
 
     /** The container's network configuration. */
     public sealed interface Networking {

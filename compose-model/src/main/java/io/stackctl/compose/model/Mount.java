@@ -8,6 +8,7 @@ import java.util.SortedMap;
  * One entry of a service's {@code volumes}.
  *
  * @param options the option blocks that were specified; each applies to one mount type
+ * @param project present for a bind in a file that is read as a project
  */
 public record Mount(
         Span span,
@@ -15,7 +16,27 @@ public record Mount(
         Optional<Located<String>> source,
         String target,
         boolean readOnly,
-        Options options) {
+        Options options,
+        Optional<ProjectBind> project) {
+    /** Creates a mount that is not a bind of a project. */
+    public Mount(
+            Span span,
+            Located<String> type,
+            Optional<Located<String>> source,
+            String target,
+            boolean readOnly,
+            Options options) {
+        this(span, type, source, target, readOnly, options, Optional.empty());
+    }
+
+    /**
+     * What decides how a project's bind is deployed.
+     *
+     * @param written the source before it was made absolute
+     * @param choice the value of {@code x-bind}
+     * @param owner the value of {@code x-owner}
+     */
+    public record ProjectBind(String written, Optional<Located<String>> choice, Optional<Located<String>> owner) {}
 
     /** The option blocks. {@code consistency} does not apply to Linux and is only passed through to Docker. */
     public record Options(

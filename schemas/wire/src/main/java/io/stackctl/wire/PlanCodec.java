@@ -105,8 +105,10 @@ public final class PlanCodec {
                 message.setReplacesTasks(effect instanceof Effect.TasksReplaced).setEffect(toMessage(effect));
                 fields.forEach(field -> message.addChanges(toMessage(field)));
             }
-            case PlanStep.NewVersion(var _, var before, var after, var usedBy) ->
+            case PlanStep.NewVersion(var _, var before, var after, var usedBy, var files) -> {
                 message.setBeforeVersion(before).setAfterVersion(after).addAllUsedBy(usedBy);
+                files.forEach(file -> message.addChanges(toMessage(file)));
+            }
             case PlanStep.Keep _ -> {}
         }
         return message.build();
@@ -140,7 +142,8 @@ public final class PlanCodec {
                                 subject,
                                 message.getBeforeVersion(),
                                 message.getAfterVersion(),
-                                message.getUsedByList());
+                                message.getUsedByList(),
+                                Decoding.each(message.getChangesList(), PlanCodec::read));
             case PLAN_ACTION_KEEP -> new PlanStep.Keep(subject, PlanStep.Keep.Reason.LEFT_FILE);
             case PLAN_ACTION_UNCHANGED -> new PlanStep.Keep(subject, PlanStep.Keep.Reason.UNCHANGED);
             case PLAN_ACTION_REMOVE -> new PlanStep.Remove(subject, message.getTasks(), PlanStep.Remove.Reason.PRUNED);

@@ -144,6 +144,11 @@ public final class ClusterClient implements AutoCloseable {
     public Responses.Deployed deploy(Requests.Deploy deploy, StackLock lock)
             throws ClusterException, InterruptedException {
         var request = RequestMessages.deploy(newRequestId(), deploy).toBuilder();
+        var stored = StoredArchives.unchanged(deploy.stack(), revisions());
+        var missing = request.getConfigContentsList().stream()
+                .filter(content -> !stored.contains(content.getName()))
+                .toList();
+        request.clearConfigContents().addAllConfigContents(missing);
         return Calls.retried(() -> {
             var control = control(Limits.DEPLOY_CALL);
             var message = request.setLockToken(lock.token()).build();

@@ -49,6 +49,7 @@ final class RequestMessages {
         deploy.secrets().forEach((name, content) -> request.addSecretContents(named(name, content)));
         deploy.configs().forEach((name, content) -> request.addConfigContents(named(name, content)));
         deploy.gitRevision().ifPresent(request::setGitRevision);
+        request.setProjectFiles(!StoredArchives.of(deploy.stack()).isEmpty());
         return request.build();
     }
 

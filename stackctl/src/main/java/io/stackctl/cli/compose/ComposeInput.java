@@ -1,5 +1,6 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.compose.ComposeLoader;
@@ -15,7 +16,9 @@ import io.stackctl.diagnostic.Diagnostic;
 import io.stackctl.diagnostic.DiagnosticPrinter;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.diagnostic.Palette;
+import io.stackctl.spec.StackSpec;
 import io.stackctl.yaml.Yaml;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -83,10 +86,33 @@ final class ComposeInput {
         var loaded = ComposeLoader.load(names(), environment, files, reading);
         var found = ofEnvironment.and(loaded.diagnostics());
         return loaded.file()
-                .map(file -> StackConverter.convert(stack.orElseGet(() -> ownName(file)), file, files, reading)
-                        .diagnostics())
+                .map(file -> check(stack.orElseGet(() -> ownName(file)), file))
                 .map(found::and)
                 .orElse(found);
+    }
+
+    private Diagnostics check(String stack, ComposeFile file) {
+        var converted = StackConverter.convert(stack, file, files, reading);
+        return converted
+                .stack()
+                .map(spec -> ProjectBinds.resolve(file, spec, directory()).diagnostics())
+                .map(converted.diagnostics()::and)
+                .orElse(converted.diagnostics());
+    }
+
+    /** The base of relative paths. For standard input, it is the working directory. */
+    private Path directory() {
+        return Path.of(names.getFirst().split(",", -1)[0])
+                .toAbsolutePath()
+                .resolve("..")
+                .normalize();
+    }
+
+    /** Replaces the binds of a project with what the nodes can mount. */
+    ProjectBinds.Result binds(ComposeFile file, StackSpec spec) throws CommandException {
+        var binds = ProjectBinds.resolve(file, spec, directory());
+        sound(binds.stack(), binds.diagnostics());
+        return binds;
     }
 
     private static String ownName(ComposeFile file) {

@@ -49,7 +49,7 @@ public final class StackInput {
         return compose;
     }
 
-    /** Returns notes for the plan about keys that Docker ignores but stackctl applies. */
+    /** Returns notes for the plan about keys that Docker ignores but stackctl applies, and about a project's binds. */
     public List<String> nowHonoured() {
         return nowHonoured;
     }
@@ -65,11 +65,15 @@ public final class StackInput {
         locator = Optional.of(new ViolationLocator(stack, file.tree()));
         var converted = files.converted(stack, file);
         nowHonoured.addAll(files.nowHonoured());
-        var spec = converted.stack().orElseThrow();
+        var binds = files.binds(file, converted.stack().orElseThrow());
+        nowHonoured.addAll(binds.listing());
+        var spec = binds.stack().orElseThrow();
+        var configs = contents(converted.configs());
+        configs.putAll(binds.archives());
         return new Requests.Deploy(
                 spec,
                 contents(converted.secrets()),
-                contents(converted.configs()),
+                configs,
                 prune,
                 resolve,
                 allowPending,

@@ -202,7 +202,8 @@ public final class DeployCommand implements Callable<Integer> {
         return switch (step) {
             case PlanStep.Create(var subject, var _) -> Optional.of("Creating " + subject);
             case PlanStep.Change(var subject, var _, var _) -> Optional.of("Updating " + withId(subject));
-            case PlanStep.NewVersion(var subject, var _, var _, var _) -> Optional.of("Updating " + withId(subject));
+            case PlanStep.NewVersion(var subject, var _, var _, var _, var _) ->
+                Optional.of("Updating " + withId(subject));
             case PlanStep.Remove(var subject, var _, var _) -> Optional.of("Removing " + subject);
             case PlanStep.Keep _ -> Optional.empty();
         };

@@ -85,11 +85,15 @@ final class PlanJson {
                                     case UNCHANGED -> "unchanged";
                                     case LEFT_FILE -> "keep";
                                 }));
-            case PlanStep.NewVersion(var _, var before, var after, var usedBy) ->
+            case PlanStep.NewVersion(var _, var before, var after, var usedBy, var files) -> {
                 json.put("action", Value.of("new-version"))
                         .put("before", Value.of(before))
                         .put("after", Value.of(after))
                         .put("used_by", Value.of(usedBy));
+                if (!files.isEmpty()) {
+                    json.put("files", items(files, file -> field(file).value()));
+                }
+            }
             case PlanStep.Change(var _, var changed, var effect) ->
                 json.put("action", Value.of("change"))
                         .put("effect", Value.of(PlanPrinter.effect(effect)))

@@ -1,10 +1,12 @@
 package io.stackctl.cli.stack;
 
+import io.stackctl.cli.binds.ProjectBinds;
 import io.stackctl.cli.client.Responses.Preview;
 import io.stackctl.cli.output.Markdown;
 import io.stackctl.cli.progress.Expectation;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
+import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.Subject;
@@ -87,13 +89,17 @@ public final class PlanPrinter {
                         "-",
                         subject,
                         (tasks == 0 ? "" : count(tasks, "task", "tasks") + " stopped ")
-                                + "(no longer in the compose file; --prune)");
-            case PlanStep.NewVersion(var subject, var before, var after, var usedBy) ->
+                                + (isUpload(subject)
+                                        ? "(no longer bound)"
+                                        : "(no longer in the compose file; --prune)"));
+            case PlanStep.NewVersion(var subject, var before, var after, var usedBy, var files) -> {
                 object(
                         "~",
                         subject,
                         "new version " + after + " (was " + before + ")"
                                 + (usedBy.isEmpty() ? "" : "; used by " + String.join(", ", usedBy)));
+                files.forEach(file -> lines.add("    " + line(file)));
+            }
             case PlanStep.Change(var subject, var fields, var effect) -> {
                 object("~", subject, effect(effect));
                 fields.forEach(this::field);
@@ -104,6 +110,11 @@ public final class PlanPrinter {
                 }
             }
         }
+    }
+
+    private boolean isUpload(Subject subject) {
+        return subject.kind() == ObjectKind.CONFIG
+                && subject.name().startsWith(plan.stack() + "_" + ProjectBinds.CONFIG_PREFIX);
     }
 
     private void kept() {

@@ -6,6 +6,7 @@ import io.stackctl.node.docker.RuntimeFailure.Kind;
 import io.stackctl.node.docker.mount.SecretFiles;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.ContentVersion;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.template.TemplateException;
 import io.stackctl.template.TemplateFunction;
 import io.stackctl.template.Value;
@@ -40,7 +41,7 @@ final class TaskFiles {
     Optional<Bytes> content(AssignedFile file) throws RuntimeFailure {
         var driver = file.reference().version().flatMap(ContentVersion::templating);
         var stored = contents.apply(file.content());
-        if (driver.isEmpty() || stored.isEmpty()) {
+        if (driver.isEmpty() || stored.isEmpty() || ArchiveConfigs.isArchive(file.reference())) {
             return stored;
         }
         if (!driver.get().equals(ContentVersion.GOLANG)) {

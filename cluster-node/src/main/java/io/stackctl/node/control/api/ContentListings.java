@@ -9,6 +9,7 @@ import io.stackctl.cluster.StoredSecret;
 import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.plan.ObjectKind;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.ContentSummaryMessage;
@@ -43,7 +44,7 @@ final class ContentListings {
             state.configs()
                     .values()
                     .sorted(Comparator.comparing(StoredConfig::name).thenComparing(StoredConfig::createdAt))
-                    .forEach(config -> reply.addContents(summary(state, config)));
+                    .forEach(config -> reply.addContents(listed(state, config)));
         }
         for (var nameOrId : namesOrIds) {
             Lookup.config(state, nameOrId)
@@ -85,6 +86,14 @@ final class ContentListings {
                         state, config.name(), spec -> spec.container().configs()));
         stackName(state, config.stack()).ifPresent(message::setStackName);
         return message.build();
+    }
+
+    /** The retained versions of a few archives would exceed the size of a message, so only a lookup returns their content. */
+    private static ContentSummaryMessage listed(ClusterState state, StoredConfig config) {
+        var summary = summary(state, config);
+        return ArchiveConfigs.isArchive(config.version())
+                ? summary.toBuilder().clearContent().build()
+                : summary;
     }
 
     private static Optional<String> stackName(ClusterState state, Optional<StackId> owner) {

@@ -12,8 +12,12 @@ import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.spec.ConfigSpec;
+import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.SecretSpec;
 import io.stackctl.spec.StackSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.InvalidArchive;
+import io.stackctl.wire.ArchiveCodec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.SpecCodec;
@@ -111,13 +115,25 @@ final class DeployRequests {
         return new SecretSpec(secret.name(), secret.labels(), Optional.of(version), secret.templating());
     }
 
-    private ConfigSpec config(Map<String, ByteString> given, ConfigSpec config) {
+    private static ContentVersion version(ConfigSpec config, byte[] content) throws DecodeException {
+        if (!config.templating().equals(Optional.of(ArchiveConfigs.DRIVER))) {
+            return ContentVault.configVersion(content).templated(config.templating());
+        }
+        try {
+            return ArchiveCodec.verify(content);
+        } catch (InvalidArchive invalid) {
+            throw new DecodeException(
+                    "config " + config.name() + " is not a valid archive of project files: " + invalid.getMessage());
+        }
+    }
+
+    private ConfigSpec config(Map<String, ByteString> given, ConfigSpec config) throws DecodeException {
         var content = given.get(config.name());
         if (content == null) {
             return config;
         }
         var bytes = content.toByteArray();
-        var version = ContentVault.configVersion(bytes).templated(config.templating());
+        var version = version(config, bytes);
         contents.put(new Contents.Key(ObjectKind.CONFIG, config.name(), version), Bytes.of(bytes));
         return new ConfigSpec(config.name(), config.labels(), Optional.of(version), config.templating());
     }

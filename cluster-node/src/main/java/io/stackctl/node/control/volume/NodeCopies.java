@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.volume.VolumeReasons;
+import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.VolumeQuery;
 import java.util.List;
@@ -20,6 +21,15 @@ record NodeCopies(ClusterState state, NodeId node, SortedMap<String, EngineVolum
     static NodeCopies query(
             ClusterState state, VolumeNodes nodes, NodeId node, List<String> volumes, boolean sizes, Guard guard)
             throws StatusException, InterruptedException {
+        var users = VolumeUsers.of(state);
+        for (var name : volumes) {
+            var directory = VolumeListing.directory(users, name);
+            if (directory.isPresent()) {
+                throw Refusals.refused("volume " + name + " is the host directory "
+                        + directory.get().getMountpoint()
+                        + ", which stackctl does not transfer; copy it with a tool such as rsync");
+            }
+        }
         var query = VolumeQuery.newBuilder()
                 .addAllNames(volumes)
                 .setContents(true)

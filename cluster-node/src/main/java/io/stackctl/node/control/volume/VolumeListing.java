@@ -3,12 +3,14 @@ package io.stackctl.node.control.volume;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.volume.VolumeMount;
 import io.stackctl.volume.VolumeReasons;
 import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.Pairs;
+import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.ListVolumesReply;
 import io.stackctl.wire.proto.ListedVolume;
 import io.stackctl.wire.proto.ListedVolumeCopy;
@@ -41,7 +43,7 @@ final class VolumeListing {
         places.forEach((name, nodes) -> {
             if (!nodes.isEmpty() && (wanted.isEmpty() || wanted.contains(name))) {
                 var copies = nodes.stream()
-                        .map(node -> copy(state, survey, name, node))
+                        .map(node -> copy(state, survey, name, node, directory(users, name)))
                         .toList();
                 reply.addVolumes(ListedVolume.newBuilder()
                         .setName(name)
@@ -53,14 +55,19 @@ final class VolumeListing {
         return reply.build();
     }
 
-    private static ListedVolumeCopy copy(ClusterState state, VolumeNodes.Survey survey, String name, NodeId node) {
+    private static ListedVolumeCopy copy(
+            ClusterState state,
+            VolumeNodes.Survey survey,
+            String name,
+            NodeId node,
+            Optional<EngineVolumeMessage> directory) {
         var found = Optional.ofNullable(survey.volumes().get(node));
         var copy = ListedVolumeCopy.newBuilder()
                 .setNodeId(node.value())
                 .setHostname(VolumeReasons.name(state, node))
                 .setStatus(status(state.volumes().get(name).orElseGet(() -> LocalVolume.named(name)), node))
                 .setResponded(found.isPresent());
-        found.map(volumes -> volumes.get(name)).ifPresent(copy::setFound);
+        directory.or(() -> found.map(volumes -> volumes.get(name))).ifPresent(copy::setFound);
         return copy.build();
     }
 
@@ -81,7 +88,10 @@ final class VolumeListing {
     private static String stack(VolumeUsers users, String name, List<ListedVolumeCopy> copies) {
         Stream<Map<String, String>> labels = users.of(name).isEmpty()
                 ? copies.stream().map(copy -> Pairs.fromMessages(copy.getFound().getLabelsList()))
-                : mounts(users, name).map(MountSpec.Volume::labels);
+                : directory(users, name).isPresent()
+                        ? users.of(name).stream()
+                                .map(user -> user.spec().container().labels())
+                        : mounts(users, name).map(MountSpec.Volume::labels);
         return labels.map(each -> each.getOrDefault(Namespace.LABEL, ""))
                 .filter(stack -> !stack.isEmpty())
                 .findFirst()
@@ -94,5 +104,18 @@ final class VolumeListing {
                 .flatMap(user -> user.spec().container().mounts().stream()
                         .flatMap(mount -> mount instanceof MountSpec.Volume volume ? Stream.of(volume) : Stream.empty())
                         .filter(volume -> VolumeMount.refersTo(user.spec(), volume, name)));
+    }
+
+    /** Describes a {@link DataDirectory}, which the engine does not list. */
+    static Optional<EngineVolumeMessage> directory(VolumeUsers users, String name) {
+        return users.of(name).stream()
+                .flatMap(user -> DataDirectory.of(user.spec()).stream()
+                        .filter(directory -> directory.volume().equals(name))
+                        .map(directory -> EngineVolumeMessage.newBuilder()
+                                .setName(name)
+                                .setDriver("bind")
+                                .setMountpoint(directory.path())
+                                .build()))
+                .findFirst();
     }
 }

@@ -24,14 +24,15 @@ final class MountRequest {
         for (var file : order.files()) {
             if (labels && labelled(file)) {
                 // Only the short syntax can make the engine apply a private SELinux label.
-                host.withArrayProperty("Binds").add(file.source() + ":" + file.target() + ":ro,Z");
+                host.withArrayProperty("Binds")
+                        .add(file.source() + ":" + file.target() + (file.readOnly() ? ":ro,Z" : ":rw,Z"));
                 continue;
             }
             mounts.addObject()
                     .put("Type", "bind")
                     .put("Source", file.source().toString())
                     .put("Target", file.target())
-                    .put("ReadOnly", true);
+                    .put("ReadOnly", file.readOnly());
         }
     }
 

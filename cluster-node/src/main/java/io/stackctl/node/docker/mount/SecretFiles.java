@@ -3,6 +3,9 @@ package io.stackctl.node.docker.mount;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.node.docker.ContainerDefinition.FileBind;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.spec.FileReference;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.InvalidArchive;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.AssignedFile.Kind;
 import java.io.IOException;
@@ -29,8 +32,10 @@ import java.util.TreeSet;
  */
 public final class SecretFiles {
     private final Path root;
+    private final UnpackedArchives archives;
 
-    private SecretFiles(Path root) {
+    private SecretFiles(Path root, MemoryMount mount) {
+        this.archives = new UnpackedArchives(mount);
         this.root = root;
     }
 
@@ -47,7 +52,7 @@ public final class SecretFiles {
                     folder + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
         }
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-        return new SecretFiles(folder);
+        return new SecretFiles(folder, mount);
     }
 
     /** Supplies file contents. */
@@ -91,20 +96,17 @@ public final class SecretFiles {
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         for (int i = 0; i < files.size(); i++) {
             var file = files.get(i);
-            var path = folder.resolve(Integer.toString(i));
+            var place = folder.resolve(Integer.toString(i));
+            boolean archive = ArchiveConfigs.isArchive(file.reference());
+            var path = archive ? UnpackedArchives.content(place) : place;
             if (!Files.exists(path)) {
                 var content = contents.find(file);
                 if (content.isEmpty()) {
                     return new Placed.Missing(file);
                 }
-                write(
-                        path,
-                        content.get().toArray(),
-                        number("uid", file.reference().uid()),
-                        number("gid", file.reference().gid()),
-                        file.reference().mode());
+                write(place, file.reference(), content.get().toArray());
             }
-            binds.add(new FileBind(path, target(file)));
+            binds.add(new FileBind(path, target(file), !(archive && ArchiveConfigs.isWritable(file.reference()))));
         }
         if (resolvConf.isPresent()) {
             var path = folder.resolve("resolv.conf");
@@ -139,6 +141,21 @@ public final class SecretFiles {
         }
     }
 
+    private void write(Path place, FileReference file, byte[] content) throws IOException, RuntimeFailure {
+        int uid = number("uid", file.uid());
+        int gid = number("gid", file.gid());
+        if (!ArchiveConfigs.isArchive(file)) {
+            write(place, content, uid, gid, file.mode());
+            return;
+        }
+        try {
+            archives.unpack(content, place, uid, gid);
+        } catch (InvalidArchive invalid) {
+            throw new RuntimeFailure(
+                    RuntimeFailure.Kind.REFUSED, "cannot unpack config " + file.name() + ": " + invalid.getMessage());
+        }
+    }
+
     /** Writes to a temporary name and renames last, so that an existing file is always complete. */
     private static void write(Path path, byte[] content, int uid, int gid, int mode) throws IOException {
         var unfinished = path.resolveSibling(path.getFileName() + ".new");
@@ -162,7 +179,11 @@ public final class SecretFiles {
         var folder = root.resolve(task);
         try (var files = Files.list(folder)) {
             for (var file : files.toList()) {
-                Files.deleteIfExists(file);
+                if (Files.isDirectory(file)) {
+                    archives.remove(file);
+                } else {
+                    Files.deleteIfExists(file);
+                }
             }
             Files.deleteIfExists(folder);
         } catch (NoSuchFileException _) {

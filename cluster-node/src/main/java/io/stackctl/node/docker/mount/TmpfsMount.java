@@ -4,6 +4,7 @@ import io.stackctl.node.docker.EngineLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Mounts a tmpfs with the {@code mount} command. */
 public final class TmpfsMount implements MemoryMount {
@@ -14,16 +15,16 @@ public final class TmpfsMount implements MemoryMount {
 
     @Override
     public boolean mounted(Path folder) throws IOException {
-        var wanted = folder.toRealPath().toString();
-        for (var line : Files.readAllLines(MOUNTS)) {
-            var fields = line.split(" ", 4);
-            if (fields.length == 4
-                    && fields[2].equals("tmpfs")
-                    && unescaped(fields[1]).equals(wanted)) {
-                return true;
-            }
-        }
-        return false;
+        return mountPoints().contains(folder.toRealPath().toString());
+    }
+
+    /** The mount points of every tmpfs, in the order of mounting. */
+    private static List<String> mountPoints() throws IOException {
+        return Files.readAllLines(MOUNTS).stream()
+                .map(line -> line.split(" ", 4))
+                .filter(fields -> fields.length == 4 && fields[2].equals("tmpfs"))
+                .map(fields -> unescaped(fields[1]))
+                .toList();
     }
 
     /** The kernel escapes whitespace and backslashes in paths as octal. */
@@ -50,6 +51,13 @@ public final class TmpfsMount implements MemoryMount {
 
     @Override
     public void unmount(Path folder) throws IOException {
+        // Each unpacked archive is a tmpfs within the tmpfs of the secrets. A failure here shows as a busy parent.
+        var inside = (Files.exists(folder) ? folder.toRealPath() : folder) + "/";
+        for (var nested : mountPoints().reversed()) {
+            if (nested.startsWith(inside)) {
+                var _ = MountCommand.run("umount", "-l", nested);
+            }
+        }
         var complaint = MountCommand.run("umount", folder.toString());
         // The kernel also lists mounts that a later mount hides, which cannot be reached.
         if (!complaint.isEmpty() && !complaint.endsWith(NOT_THERE)) {

@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.stackctl.cluster.Bytes;
 import io.stackctl.fixtures.node.FakeMemoryMount;
+import io.stackctl.node.docker.ContainerDefinition.FileBind;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.mount.SecretFiles.Placed;
+import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.FileReference;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.spec.archive.Manifest;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.AssignedFile.Kind;
+import io.stackctl.wire.ArchiveCodec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -107,6 +113,51 @@ class SecretFilesTest {
 
         assertThat(SecretFiles.target(new AssignedFile(new ContentKey(kind, "x"), reference)))
                 .isEqualTo(path);
+    }
+
+    @Test
+    void anArchiveIsUnpackedOnItsOwnFileSystemAndRemovedWithoutFollowingLinks() throws IOException, RuntimeFailure {
+        var memory = new FakeMemoryMount();
+        var files = SecretFiles.at(folder, memory);
+        files.place("t2", List.of(file("password", "0400")), Optional.empty(), _ -> content());
+
+        var placed = files.place("t1", List.of(archive()), Optional.empty(), _ -> archiveWithLink("target"));
+
+        var root = folder.resolve("t1/0/content");
+        assertThat(placed).isEqualTo(new Placed.Ready(List.of(new FileBind(root, "/conf", false))));
+        assertThat(Files.getAttribute(root, "unix:mode")).isEqualTo(0040750);
+        assertThat(Files.readSymbolicLink(root.resolve("link"))).hasToString("target");
+        assertThat(memory.mounted(folder.resolve("t1/0"))).isTrue();
+
+        Files.createSymbolicLink(root.resolve("written"), folder.resolve("t2"));
+        files.remove("t1");
+
+        assertThat(memory.mounted(folder.resolve("t1/0"))).isFalse();
+        assertThat(files.tasks()).containsExactly("t2");
+        assertThat(folder.resolve("t2/0")).exists();
+    }
+
+    @Test
+    void anArchiveWithALinkThatLeavesItIsRefused() throws IOException {
+        var files = SecretFiles.at(folder, new FakeMemoryMount());
+
+        assertThatThrownBy(() -> files.place("t1", List.of(archive()), Optional.empty(), _ -> archiveWithLink("../t2")))
+                .isInstanceOf(RuntimeFailure.class)
+                .hasMessage("cannot unpack config /conf: the link ./link leaves the archive");
+        assertThat(folder.resolve("t1/0")).isEmptyDirectory();
+    }
+
+    private AssignedFile archive() {
+        var version = new ContentVersion("1").templated(Optional.of(ArchiveConfigs.DRIVER));
+        return new AssignedFile(
+                new ContentKey(Kind.CONFIG, "c1"),
+                file("/conf", "0644").reference().pinned(version));
+    }
+
+    private static Optional<Bytes> archiveWithLink(String target) {
+        var manifest =
+                new Manifest(List.of(new ArchiveEntry.Directory(".", 0750), new ArchiveEntry.Link("./link", target)));
+        return Optional.of(Bytes.of(ArchiveCodec.pack(manifest, List.of())));
     }
 
     private static Optional<Bytes> content() {

@@ -1,0 +1,18 @@
+package io.stackctl.spec.archive;
+
+/** Limits of a project's uploaded files. */
+public final class ArchiveLimits {
+    /** All archives of a stack, compressed. A deploy is one transaction of at most 8 MiB, which also holds the specs. */
+    public static final int STACK_BYTES = 7 << 20;
+
+    /** The files of one archive, uncompressed. Each task keeps a copy in memory. */
+    public static final int UNPACKED_BYTES = 64 << 20;
+
+    /** Files, directories and links in one archive. */
+    public static final int ENTRIES = 10_000;
+
+    /** Characters in a path or link target. */
+    public static final int PATH_LENGTH = 1024;
+
+    private ArchiveLimits() {}
+}

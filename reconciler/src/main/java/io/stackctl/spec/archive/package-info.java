@@ -1,0 +1,5 @@
+/** Describes the archives in which a project's bound files are stored as configs. */
+@NullMarked
+package io.stackctl.spec.archive;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,200 @@
+package io.stackctl.cli.binds;
+
+import io.stackctl.cli.binds.BindSource.Origin;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Chooses the outcome of each bound path. A wrong guess would upload data or lose it, so a doubtful case is refused. */
+final class BindClassifier {
+    private final WorkTree project;
+
+    /** The real paths of the directories that became volumes. */
+    private final List<Path> volumes = new ArrayList<>();
+
+    BindClassifier(WorkTree project) {
+        this.project = project;
+    }
+
+    /** Call this for a path before the directories that contain it, so that their uploads leave out its data. */
+    Outcome classify(BindSource source) throws BindProblem {
+        var choice = source.choice();
+        var outcome = choice.isPresent() ? chosen(source, choice.get()) : guessed(source);
+        if (outcome instanceof Outcome.Volume || outcome instanceof Outcome.NodeDirectory) {
+            volumes.add(real(source.path()));
+        }
+        return outcome;
+    }
+
+    private Outcome chosen(BindSource source, String choice) throws BindProblem {
+        boolean absolute = source.mounts().stream()
+                .allMatch(mount -> mount.project().orElseThrow().written().startsWith("/"));
+        if (choice.equals("node") && !absolute) {
+            throw BindProblem.invalid(
+                    "`x-bind: node` needs an absolute source, not `" + source.name() + "`",
+                    "write the path that the node has");
+        }
+        if (choice.equals("data") && Files.isRegularFile(source.path())) {
+            throw BindProblem.invalid(
+                    "`x-bind: data` needs a directory, but `" + source.name() + "` is a file",
+                    "bind the directory that contains it");
+        }
+        if (choice.equals("upload") && isMissing(source)) {
+            throw missing(source);
+        }
+        return switch (choice) {
+            case "node" -> new Outcome.NodePath(true);
+            case "data" ->
+                source.origin() == Origin.ABSOLUTE ? new Outcome.NodeDirectory() : new Outcome.Volume("x-bind: data");
+            default -> new Outcome.Upload(uploaded(source, workTree(source)));
+        };
+    }
+
+    private Outcome guessed(BindSource source) throws BindProblem {
+        if (source.origin() == Origin.ABSOLUTE) {
+            return onNode(source);
+        }
+        if (isMissing(source)) {
+            if (!source.created() || PathHints.isNamedLikeFile(source.path())) {
+                throw missing(source);
+            }
+            return new Outcome.Volume("missing here");
+        }
+        boolean directory = Files.isDirectory(source.path());
+        if (source.origin() == Origin.HOME) {
+            if (isMissingOrEmpty(source.path())) {
+                return new Outcome.Volume("empty here");
+            }
+            throw BindProblem.unclear(source.name(), "it is in your home directory, outside the project", directory);
+        }
+        var git = workTree(source);
+        if (directory && source.writable() && isIgnored(source, git)) {
+            return new Outcome.Volume("ignored by git");
+        }
+        var tree = source.writable() ? scan(source, git, !isIgnored(source, git)) : uploaded(source, git);
+        if (source.writable() && tree.isEmpty()) {
+            return new Outcome.Volume(tree.ignored().isEmpty() ? "empty here" : "its contents are ignored by git");
+        }
+        var doubt = directory ? doubt(source, git, tree) : doubtAboutFile(source);
+        if (doubt.isPresent()) {
+            throw BindProblem.unclear(source.name(), doubt.get(), directory);
+        }
+        return new Outcome.Upload(tree);
+    }
+
+    /** A writable directory gets the same outcome on every client, whether or not that client has the path. */
+    private static Outcome onNode(BindSource source) {
+        var path = source.path();
+        if (PathHints.isNamedLikeFile(path)) {
+            return new Outcome.NodePath(false);
+        }
+        if (PathHints.isSystem(path) || path.toString().contains("{{")) {
+            return new Outcome.NodePath(true);
+        }
+        if (source.writable()) {
+            return source.created() ? new Outcome.NodeDirectory() : new Outcome.NodePath(false);
+        }
+        // An empty directory on the node would silently stand in for the files that are here.
+        return new Outcome.NodePath(isMissingOrEmpty(path));
+    }
+
+    private static Optional<String> doubtAboutFile(BindSource source) {
+        boolean state = PathHints.isState(source.path())
+                || PathHints.name(source.path()).endsWith(".log");
+        return source.writable() && state
+                ? Optional.of("it is writable and looks like a program's state")
+                : Optional.empty();
+    }
+
+    private static Optional<String> doubt(BindSource source, WorkTree git, BoundTree tree) {
+        var state = tree.files().stream()
+                .filter(file -> source.writable() || !git.tracks(file))
+                .filter(PathHints::isState)
+                .findFirst();
+        if (state.isPresent()) {
+            return Optional.of("it contains `" + PathHints.name(state.get()) + "`, which looks like a program's state");
+        }
+        var path = real(source.path());
+        if (!source.writable()) {
+            boolean ignoredData =
+                    PathHints.isNamedLikeData(path) && tree.files().stream().anyMatch(git::ignores);
+            return ignoredData ? Optional.of("it is ignored by git and named like a data directory") : Optional.empty();
+        }
+        var targets = source.mounts().stream()
+                .filter(mount -> !mount.readOnly())
+                .map(mount -> Path.of(mount.target()).normalize())
+                .toList();
+        var dataTarget = targets.stream().filter(PathHints::isDataTarget).findFirst();
+        if (dataTarget.isPresent()) {
+            return Optional.of("it has files, and is writable at " + dataTarget.get() + ", where programs keep data");
+        }
+        if (git.tracks(path) || targets.stream().allMatch(PathHints::isConfigurationTarget)) {
+            return Optional.empty();
+        }
+        if (git.isUntracked(path)) {
+            return Optional.of("it is writable, and git neither tracks nor ignores its files");
+        }
+        return PathHints.isNamedLikeData(path)
+                ? Optional.of("it has files, is writable, and is named like a data directory")
+                : Optional.empty();
+    }
+
+    /** Build output and certificates are often ignored as a whole. Binding them would be pointless without their files. */
+    private BoundTree uploaded(BindSource source, WorkTree git) throws BindProblem {
+        var tree = scan(source, git, !isIgnored(source, git));
+        return tree.isEmpty() && !tree.ignored().isEmpty() ? scan(source, git, false) : tree;
+    }
+
+    private BoundTree scan(BindSource source, WorkTree git, boolean ignoring) throws BindProblem {
+        // A path that the compose file names outside the project is wanted, but not whatever a link in the project
+        // leads to.
+        var within = source.path().startsWith(project.root())
+                ? List.of(project.root())
+                : List.of(project.root(), real(source.path()));
+        Predicate<Path> ignores = ignoring ? git::ignores : _ -> false;
+        var inner = volumes.stream()
+                .filter(volume -> !real(source.path()).startsWith(volume))
+                .toList();
+        return BoundTree.scan(source, new BoundTree.Rules(within, ignores, inner));
+    }
+
+    private static boolean isIgnored(BindSource source, WorkTree git) {
+        return git.ignores(source.path()) || git.ignores(real(source.path()));
+    }
+
+    private WorkTree workTree(BindSource source) {
+        return source.path().startsWith(project.root()) ? project : WorkTree.around(real(source.path()));
+    }
+
+    private static boolean isMissing(BindSource source) {
+        return Files.notExists(source.path(), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private static BindProblem missing(BindSource source) {
+        return BindProblem.invalid(
+                "`" + source.name() + "` does not exist",
+                "create it; for a directory that starts empty, use the long syntax with `x-bind: data`");
+    }
+
+    static boolean isMissingOrEmpty(Path path) {
+        try (var children = Files.list(path)) {
+            return children.allMatch(PathHints::isPlaceholder);
+        } catch (IOException _) {
+            return Files.notExists(path);
+        }
+    }
+
+    /** The path without links, if it exists. */
+    static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException _) {
+            return path;
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.stackctl.cli.binds;
+
+import io.stackctl.wire.ArchiveCodec;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+/** Derives object names from bound paths. Volumes are found by these names in every later deploy, so they must never change. */
+record BindNames(String stack) {
+    /** Docker's limit for a config name. */
+    private static final int LONGEST = 64;
+
+    private static final int DIGEST_DIGITS = 8;
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_/-]*(?<=[A-Za-z0-9])");
+
+    String config(BindSource source) {
+        var prefix = stack + "_" + ProjectBinds.CONFIG_PREFIX;
+        return prefix + encoded(source.name().replaceFirst("^\\./", ""), LONGEST - prefix.length());
+    }
+
+    String volume(BindSource source) {
+        return stack + "_dir." + encoded(source.name().replaceFirst("^\\./", ""), LONGEST);
+    }
+
+    static String directory(BindSource source) {
+        return encoded(source.path().toString().substring(1), LONGEST);
+    }
+
+    /** Slashes become dots. A digest is added wherever that would lose information. */
+    private static String encoded(String path, int room) {
+        if (path.length() <= room && PLAIN.matcher(path).matches()) {
+            return path.replace('/', '.');
+        }
+        var readable = path.replaceAll("[^A-Za-z0-9_-]+", ".").replaceAll("^\\.|\\.$", "");
+        var end = readable.substring(readable.length() - Math.clamp(room - DIGEST_DIGITS - 1L, 0, readable.length()));
+        return (end.isEmpty() ? "" : end + "-")
+                + ArchiveCodec.digest(path.getBytes(StandardCharsets.UTF_8)).substring(0, DIGEST_DIGITS);
+    }
+}

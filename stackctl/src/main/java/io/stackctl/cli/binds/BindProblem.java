@@ -1,0 +1,38 @@
+package io.stackctl.cli.binds;
+
+import io.stackctl.diagnostic.Code;
+import io.stackctl.diagnostic.Diagnostic;
+import io.stackctl.yaml.Span;
+import java.io.Serial;
+
+/** The reason why a bind cannot be deployed, with its remedy. */
+final class BindProblem extends Exception {
+    @Serial
+    private static final long serialVersionUID = 1L;
+
+    private final Code code;
+    private final String remedy;
+
+    private BindProblem(Code code, String message, String remedy) {
+        super(message);
+        this.code = code;
+        this.remedy = remedy;
+    }
+
+    static BindProblem invalid(String message, String remedy) {
+        return new BindProblem(Code.INVALID_BIND, message, remedy);
+    }
+
+    static BindProblem unclear(String source, String reason, boolean directory) {
+        return new BindProblem(
+                Code.UNCLEAR_BIND,
+                "cannot tell whether `" + source + "` should be uploaded: " + reason,
+                directory
+                        ? "use the long syntax with `x-bind: upload` to send its files, or `x-bind: data` to start with an empty volume"
+                        : "use the long syntax with `x-bind: upload` to send it, or bind its directory with `x-bind: data` to keep what tasks write");
+    }
+
+    Diagnostic at(Span span) {
+        return Diagnostic.at(span, code, String.valueOf(getMessage())).withLabel(remedy);
+    }
+}

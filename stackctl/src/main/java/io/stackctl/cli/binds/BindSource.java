@@ -1,0 +1,58 @@
+package io.stackctl.cli.binds;
+
+import io.stackctl.compose.model.Mount;
+import io.stackctl.yaml.Span;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A path with all mounts that bind it. They share one outcome, so that a service that reads a directory sees what another writes.
+ *
+ * @param name the path for messages and object names: relative to the project directory or to {@code ~}, where it was written so
+ */
+record BindSource(Path path, String name, Origin origin, List<Mount> mounts) {
+    /** What the written path refers to. */
+    enum Origin {
+        PROJECT,
+        HOME,
+        ABSOLUTE
+    }
+
+    boolean writable() {
+        return mounts.stream().anyMatch(mount -> !mount.readOnly());
+    }
+
+    /** Whether Compose would create the path if it were missing. */
+    boolean created() {
+        return mounts.stream()
+                .anyMatch(mount -> mount.options()
+                        .bind()
+                        .filter(Mount.BindOptions::createSource)
+                        .isPresent());
+    }
+
+    Span span() {
+        return mounts.getFirst().span();
+    }
+
+    boolean contains(BindSource other) {
+        return other.path.startsWith(path) && !other.path.equals(path);
+    }
+
+    /** The value of {@code x-bind}. */
+    Optional<String> choice() throws BindProblem {
+        var choices = mounts.stream()
+                .flatMap(mount -> mount.project().flatMap(Mount.ProjectBind::choice).stream())
+                .map(choice -> choice.value())
+                .distinct()
+                .toList();
+        if (choices.size() > 1) {
+            throw BindProblem.invalid(
+                    "`" + name + "` is bound with `x-bind: " + choices.get(0) + "` and with `x-bind: " + choices.get(1)
+                            + "`",
+                    "use one value for all binds of a path");
+        }
+        return choices.stream().findFirst();
+    }
+}

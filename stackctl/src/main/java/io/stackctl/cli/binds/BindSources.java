@@ -1,0 +1,67 @@
+package io.stackctl.cli.binds;
+
+import io.stackctl.cli.binds.BindSource.Origin;
+import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.compose.model.Mount;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Groups the binds of a project by the path that they mean.
+ *
+ * @param directory the project directory, as the loader resolved relative paths against it
+ * @param real the same directory without links
+ */
+record BindSources(Path directory, Path real) {
+    /** Returns the sources with each path before the directories that contain it. */
+    List<BindSource> of(ComposeFile file, Path root) {
+        var mounts = new TreeMap<Path, List<Mount>>(Comparator.reverseOrder());
+        file.services().values().stream()
+                .flatMap(service -> service.mounts().stream())
+                .filter(mount -> mount.project().isPresent() && isPath(source(mount)) && isPath(mount.target()))
+                .forEach(mount -> mounts.computeIfAbsent(path(source(mount)), _ -> new ArrayList<>())
+                        .add(mount));
+        var sources = new ArrayList<BindSource>();
+        mounts.forEach((path, its) -> sources.add(source(path, its, root)));
+        return sources;
+    }
+
+    static String source(Mount mount) {
+        return mount.source().orElseThrow().value();
+    }
+
+    /** Windows paths and invalid paths are left for the node to judge. */
+    static boolean isPath(String text) {
+        return text.startsWith("/") && text.indexOf(0) < 0;
+    }
+
+    /** Links above the project directory are resolved, so that its paths compare with the targets of links inside it. */
+    Path path(String source) {
+        var path = Path.of(source).normalize();
+        return path.startsWith(directory) ? real.resolve(directory.relativize(path)) : path;
+    }
+
+    private BindSource source(Path path, List<Mount> mounts, Path root) {
+        var written = mounts.stream()
+                .map(mount -> mount.project().orElseThrow().written())
+                .toList();
+        boolean relative = written.stream().anyMatch(text -> !text.startsWith("/") && !text.startsWith("~"));
+        // ${PWD}/conf and ${PWD}/../conf are absolute, but mean the project's files.
+        boolean inside = path.startsWith(real)
+                || (path.startsWith(root) && written.stream().anyMatch(text -> text.contains("/../")));
+        if (relative || (inside && real.getNameCount() > 0)) {
+            var name =
+                    (path.startsWith(real) ? real : directory).relativize(path).toString();
+            return new BindSource(
+                    path, name.isEmpty() ? "." : name.startsWith("..") ? name : "./" + name, Origin.PROJECT, mounts);
+        }
+        return written.stream()
+                .filter(text -> text.startsWith("~"))
+                .findFirst()
+                .map(text -> new BindSource(path, Path.of(text).normalize().toString(), Origin.HOME, mounts))
+                .orElseGet(() -> new BindSource(path, path.toString(), Origin.ABSOLUTE, mounts));
+    }
+}

@@ -1,0 +1,244 @@
+package io.stackctl.cli.binds;
+
+import io.stackctl.cli.command.FileErrors;
+import io.stackctl.cluster.Bytes;
+import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.spec.archive.ArchiveLimits;
+import io.stackctl.spec.archive.Manifest;
+import io.stackctl.wire.ArchiveCodec;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** The files of a bound path that would be uploaded. Their contents are read only when they are packed. */
+final class BoundTree {
+    static final String TOO_LARGE =
+            "copy the files into the image, list them in .gitignore, or use `x-bind: data` and `stackctl volume import`";
+
+    private static final List<String> NEVER_UPLOADED = List.of(".git", ".DS_Store");
+
+    /** Permissions and the sticky bit. Nodes would ignore set-user-ID and set-group-ID bits. */
+    private static final int MODE_BITS = 01777;
+
+    private static final int MOUNT_POINT_MODE = 0755;
+
+    private final BindSource source;
+    private final Rules rules;
+
+    /** Directories and links, by path in the archive. */
+    private final TreeMap<String, ArchiveEntry> entries = new TreeMap<>();
+
+    private final TreeMap<String, Path> files = new TreeMap<>();
+    private final TreeSet<String> ignored = new TreeSet<>();
+    private long bytes;
+
+    /**
+     * What a tree may contain.
+     *
+     * @param within the real directories that links may lead to
+     * @param volumes directories whose contents are data
+     */
+    record Rules(List<Path> within, Predicate<Path> ignores, Collection<Path> volumes) {}
+
+    /** A packed tree. */
+    record Archive(Manifest manifest, Bytes content) {}
+
+    private BoundTree(BindSource source, Rules rules) {
+        this.source = source;
+        this.rules = rules;
+    }
+
+    static BoundTree scan(BindSource source, Rules rules) throws BindProblem {
+        var tree = new BoundTree(source, rules);
+        try {
+            tree.add(ArchiveEntry.ROOT, tree.followed(ArchiveEntry.ROOT, source.path()), true);
+        } catch (IOException failure) {
+            throw tree.unreadable(ArchiveEntry.ROOT, failure);
+        }
+        return tree;
+    }
+
+    /** {@code keepsLinks} is false below a link that was replaced with its target, where relative links would mean something else. */
+    private void add(String name, Path path, boolean keepsLinks) throws BindProblem {
+        if (entries.size() + files.size() >= ArchiveLimits.ENTRIES) {
+            throw BindProblem.invalid(
+                    "`" + source.name() + "` has more than " + ArchiveLimits.ENTRIES + " files", TOO_LARGE);
+        }
+        if (name.length() > ArchiveLimits.PATH_LENGTH) {
+            throw BindProblem.invalid(
+                    "`" + source.name() + "` has a path of more than " + ArchiveLimits.PATH_LENGTH + " characters",
+                    "shorten it, and check for links that form a cycle");
+        }
+        try {
+            var attributes = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            if (attributes.isSymbolicLink()) {
+                addLink(name, path, keepsLinks);
+            } else if (attributes.isDirectory()) {
+                addDirectory(name, path, keepsLinks);
+            } else if (attributes.isRegularFile()) {
+                files.put(name, path);
+                bytes += attributes.size();
+            } else {
+                throw BindProblem.invalid(
+                        "`" + shown(name) + "` is a device, socket or pipe, which cannot be uploaded",
+                        "remove it or list it in .gitignore; to use a device of the node, bind its absolute path");
+            }
+        } catch (IOException failure) {
+            throw unreadable(name, failure);
+        }
+    }
+
+    private void addDirectory(String name, Path directory, boolean keepsLinks) throws IOException, BindProblem {
+        entries.put(name, new ArchiveEntry.Directory(name, mode(directory)));
+        try (var children = Files.newDirectoryStream(directory)) {
+            for (var child : children) {
+                var childName = name + "/" + PathHints.name(child);
+                if (isIncluded(childName, child)) {
+                    add(childName, child, keepsLinks);
+                }
+            }
+        } catch (DirectoryIteratorException failure) {
+            throw unreadable(name, new IOException(failure.getMessage(), failure));
+        }
+    }
+
+    private boolean isIncluded(String name, Path path) {
+        for (var part : path) {
+            if (NEVER_UPLOADED.contains(part.toString())) {
+                return false;
+            }
+        }
+        if (rules.volumes().stream().anyMatch(path::startsWith)) {
+            return false;
+        }
+        boolean included = !rules.ignores().test(path);
+        if (!included && ignored.size() < ArchiveLimits.ENTRIES) {
+            ignored.add(shown(name));
+        }
+        return included;
+    }
+
+    /** A link to another part of the project is replaced with its target, because only the bound path reaches the node. */
+    private void addLink(String name, Path path, boolean keepsLinks) throws IOException, BindProblem {
+        var link = new ArchiveEntry.Link(name, Files.readSymbolicLink(path).toString());
+        if (keepsLinks && link.staysInside() && link.target().length() <= ArchiveLimits.PATH_LENGTH) {
+            entries.put(name, link);
+            return;
+        }
+        var target = followed(name, path);
+        if (path.startsWith(target)) {
+            throw BindProblem.invalid(
+                    "the link `" + shown(name) + "` leads to a directory that contains it",
+                    "remove it or list it in .gitignore");
+        }
+        if (isIncluded(name, target)) {
+            add(name, target, false);
+        }
+    }
+
+    private Path followed(String name, Path path) throws IOException, BindProblem {
+        if (!Files.exists(path) || rules.within().stream().noneMatch(path.toRealPath()::startsWith)) {
+            throw BindProblem.invalid(
+                    "the link `" + shown(name) + "` "
+                            + (Files.exists(path) ? "leaves the project" : "leads to no file of the project"),
+                    "replace it with a copy of its target, or list it in .gitignore");
+        }
+        return path.toRealPath();
+    }
+
+    boolean isDirectory() {
+        return entries.containsKey(ArchiveEntry.ROOT);
+    }
+
+    /** Whether the tree has nothing but directories and placeholder files. */
+    boolean isEmpty() {
+        return isDirectory()
+                && files.values().stream().allMatch(PathHints::isPlaceholder)
+                && entries.values().stream().noneMatch(ArchiveEntry.Link.class::isInstance);
+    }
+
+    /** The real paths of the regular files. */
+    List<Path> files() {
+        return List.copyOf(files.values());
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** The files and directories that were left out because Git ignores them. */
+    SortedSet<String> ignored() {
+        return new TreeSet<>(ignored);
+    }
+
+    /**
+     * Packs the tree. The archive depends only on names, modes and contents.
+     *
+     * @param mountPoints paths in the archive that must exist, because the engine cannot create them in a read-only mount; true for a
+     *     directory
+     */
+    Archive pack(Map<String, Boolean> mountPoints) throws BindProblem {
+        var all = new TreeMap<>(entries);
+        var contents = new ArrayList<byte[]>();
+        int room = ArchiveLimits.UNPACKED_BYTES;
+        for (var file : files.entrySet()) {
+            try (var in = Files.newInputStream(file.getValue(), LinkOption.NOFOLLOW_LINKS)) {
+                var content = bytes > ArchiveLimits.UNPACKED_BYTES ? new byte[0] : in.readNBytes(room + 1);
+                room -= content.length;
+                if (bytes > ArchiveLimits.UNPACKED_BYTES || room < 0) {
+                    throw BindProblem.invalid(
+                            "`" + source.name() + "` is larger than " + (ArchiveLimits.UNPACKED_BYTES >> 20) + " MiB",
+                            TOO_LARGE);
+                }
+                contents.add(content);
+                all.put(file.getKey(), regular(file.getKey(), mode(file.getValue()), content));
+            } catch (IOException failure) {
+                throw unreadable(file.getKey(), failure);
+            }
+        }
+        mountPoints.forEach((path, directory) -> addMountPoint(all, path, directory));
+        var manifest = new Manifest(List.copyOf(all.values()));
+        return new Archive(manifest, Bytes.of(ArchiveCodec.pack(manifest, contents)));
+    }
+
+    /** Returns whether the path is now a directory. An empty file adds nothing to the archive's contents. */
+    private static boolean addMountPoint(Map<String, ArchiveEntry> all, String path, boolean directory) {
+        if (!all.containsKey(path) && addMountPoint(all, path.substring(0, path.lastIndexOf('/')), true)) {
+            all.put(
+                    path,
+                    directory
+                            ? new ArchiveEntry.Directory(path, MOUNT_POINT_MODE)
+                            : regular(path, MOUNT_POINT_MODE, new byte[0]));
+        }
+        return all.get(path) instanceof ArchiveEntry.Directory;
+    }
+
+    private static ArchiveEntry regular(String path, int mode, byte[] content) {
+        return new ArchiveEntry.Regular(path, mode, content.length, ArchiveCodec.digest(content));
+    }
+
+    private static int mode(Path path) throws IOException {
+        return (int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & MODE_BITS;
+    }
+
+    private String shown(String name) {
+        return source.name() + name.substring(ArchiveEntry.ROOT.length());
+    }
+
+    private BindProblem unreadable(String name, IOException failure) {
+        return BindProblem.invalid(
+                "cannot read `" + shown(name) + "`: " + FileErrors.reason(failure),
+                "if a container wrote it, list it in .gitignore or use `x-bind: data`");
+    }
+}

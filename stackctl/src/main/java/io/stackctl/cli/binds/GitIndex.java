@@ -1,0 +1,80 @@
+package io.stackctl.cli.binds;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/** Reads the names of the tracked files from Git's index, versions 2 to 4. */
+final class GitIndex {
+    private static final int SIGNATURE = 0x44495243;
+    private static final int STAT_BYTES = 40;
+    private static final int EXTENDED = 0x4000;
+    private static final int COMPRESSED_NAMES = 4;
+    private static final int MOST_ENTRIES = 1_000_000;
+    private static final int LONGEST_NAME = 4096;
+
+    private GitIndex() {}
+
+    /**
+     * Returns the paths relative to the work tree, or none if the index is missing or unreadable.
+     *
+     * @param hashBytes the length of the repository's object names
+     */
+    static NavigableSet<String> read(Path index, int hashBytes) {
+        var paths = new TreeSet<String>();
+        try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(index)))) {
+            if (in.readInt() != SIGNATURE) {
+                return paths;
+            }
+            boolean compressed = in.readInt() == COMPRESSED_NAMES;
+            int count = Math.min(in.readInt(), MOST_ENTRIES);
+            var previous = new byte[0];
+            for (int i = 0; i < count; i++) {
+                in.skipNBytes(STAT_BYTES + hashBytes);
+                int extension = (in.readUnsignedShort() & EXTENDED) == 0 ? 0 : Short.BYTES;
+                in.skipNBytes(extension);
+                previous = name(in, previous, compressed ? previous.length - number(in) : 0);
+                if (!compressed) {
+                    int length = STAT_BYTES + hashBytes + Short.BYTES + extension + previous.length + 1;
+                    in.skipNBytes(Math.floorMod(-length, Long.BYTES));
+                }
+                paths.add(new String(previous, StandardCharsets.UTF_8));
+            }
+        } catch (IOException _) {
+            paths.clear();
+        }
+        return paths;
+    }
+
+    private static byte[] name(DataInputStream in, byte[] previous, int shared) throws IOException {
+        if (shared < 0 || shared > previous.length) {
+            throw new IOException("invalid prefix length");
+        }
+        var name = new ByteArrayOutputStream();
+        name.write(previous, 0, shared);
+        for (int next = in.readUnsignedByte(); next != 0; next = in.readUnsignedByte()) {
+            if (name.size() == LONGEST_NAME) {
+                throw new IOException("name too long");
+            }
+            name.write(next);
+        }
+        return name.toByteArray();
+    }
+
+    /** Git's variable-length integer: seven bits in each byte, with an offset of one for each continuation. */
+    private static int number(DataInputStream in) throws IOException {
+        int next = in.readUnsignedByte();
+        int number = next & 0x7f;
+        while (next >= 0x80) {
+            next = in.readUnsignedByte();
+            number = ((number + 1) << 7) | (next & 0x7f);
+        }
+        return number;
+    }
+}

@@ -1,0 +1,81 @@
+package io.stackctl.cli.binds;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Recognizes the conventional names of system paths, configuration and data. */
+final class PathHints {
+    private static final Pattern SYSTEM = Pattern.compile(
+            "/|/(etc|usr|var|var/lib|home|mnt|media)"
+                    + "|/(proc|sys|dev|run|tmp|boot|bin|sbin|lib|lib64|var/(run|log|tmp|lib/(docker|containerd|dbus))"
+                    + "|usr/(bin|sbin|lib|lib64|src|local/bin|share/(zoneinfo|fonts|ca-certificates))"
+                    + "|etc/(localtime|timezone|hosts|hostname|passwd|group|shadow|machine-id|os-release|ssl|pki|docker))(/.*)?");
+    private static final Pattern FILE =
+            Pattern.compile("(?i)[^.].*\\.(conf|cnf|cfg|ini|ya?ml|json|toml|xml|properties|env|sql|sh|py|js|php|html"
+                    + "|txt|pem|crt|key|template|sock|log|sqlite3?)|\\.env(\\..*)?|Caddyfile|Dockerfile");
+    private static final Pattern DATA = Pattern.compile(
+            "(?i)(.*[-_.])?(data|pgdata|db|database|storage|uploads|logs?|backups?|downloads|media|cache|state|letsencrypt)");
+    private static final Pattern DATA_TARGET =
+            Pattern.compile("/(var/lib|var/log|var/opt|bitnami)/[^/]+|/var/lib/postgresql/.*");
+    private static final Pattern CONFIGURATION_TARGET =
+            Pattern.compile("(/usr/local)?/etc/(?!letsencrypt).*|.*initdb.*");
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("(?i)\\.(gitkeep|keep|gitignore|empty|placeholder)|readme(\\.md|\\.txt)?");
+    private static final List<String> STATE_FILES = List.of(
+            "PG_VERSION", "ibdata1", "aria_log_control", "WiredTiger", "dump.rdb", "appendonly.aof", "acme.json");
+    private static final Pattern DATABASE = Pattern.compile(".*\\.(db|sqlite3?)");
+    private static final String SQLITE = "SQLite format 3";
+
+    private PathHints() {}
+
+    /** Whether every node has its own instance of the path, and any of them will do. */
+    static boolean isSystem(Path path) {
+        return SYSTEM.matcher(path.toString()).matches();
+    }
+
+    static boolean isNamedLikeFile(Path path) {
+        return FILE.matcher(name(path)).matches();
+    }
+
+    static boolean isNamedLikeData(Path path) {
+        return DATA.matcher(name(path)).matches();
+    }
+
+    /** Whether programs usually keep their state at this path of a container. */
+    static boolean isDataTarget(Path target) {
+        return !isConfigurationTarget(target)
+                && (isNamedLikeData(target)
+                        || DATA_TARGET.matcher(target.toString()).matches());
+    }
+
+    static boolean isConfigurationTarget(Path target) {
+        return CONFIGURATION_TARGET.matcher(target.toString()).matches();
+    }
+
+    /** Whether the file exists only to keep its directory in Git. */
+    static boolean isPlaceholder(Path file) {
+        return PLACEHOLDER.matcher(name(file)).matches();
+    }
+
+    /** Whether the regular file is one that a database or server maintains. */
+    static boolean isState(Path file) {
+        if (!DATABASE.matcher(name(file)).matches()) {
+            return STATE_FILES.contains(name(file));
+        }
+        // DNS zones end in .db too. An empty file is a database that was not initialized yet.
+        try (var in = Files.newInputStream(file)) {
+            return SQLITE.startsWith(new String(in.readNBytes(SQLITE.length()), StandardCharsets.US_ASCII));
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    static String name(Path path) {
+        var name = path.getFileName();
+        return name == null ? "" : name.toString();
+    }
+}

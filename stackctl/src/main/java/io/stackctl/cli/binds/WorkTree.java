@@ -1,0 +1,132 @@
+package io.stackctl.cli.binds;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * Knows which files Git tracks and ignores. It reads Git's files directly, so the result is the same on a CI runner without Git, and
+ * {@code .gitignore} applies in a source archive too. For the same reason, it does not read the user's global ignore file.
+ */
+final class WorkTree {
+    private static final String GIT = ".git";
+    private static final int TEXT_BYTES = 1 << 20;
+    private static final int SHA1_BYTES = 20;
+    private static final int SHA256_BYTES = 32;
+
+    private final Path root;
+    private final NavigableSet<String> tracked;
+    private final List<IgnorePattern> excluded;
+    private final Map<Path, List<IgnorePattern>> patterns = new HashMap<>();
+    private final Map<Path, Boolean> ignoredDirectories = new HashMap<>();
+
+    private WorkTree(Path root, NavigableSet<String> tracked, List<IgnorePattern> excluded) {
+        this.root = root;
+        this.tracked = tracked;
+        this.excluded = excluded;
+    }
+
+    /** The Git work tree that contains the absolute directory, or else the directory itself. */
+    static WorkTree around(Path directory) {
+        for (var root = directory; root != null; root = root.getParent()) {
+            var git = root.resolve(GIT);
+            if (Files.exists(git)) {
+                var own = Files.isDirectory(git)
+                        ? git
+                        : root.resolve(text(git).strip().replaceFirst("^gitdir: ", ""));
+                var common = own.resolve(text(own.resolve("commondir")).strip());
+                int hash = text(common.resolve("config")).contains("objectformat = sha256") ? SHA256_BYTES : SHA1_BYTES;
+                return new WorkTree(
+                        root, GitIndex.read(own.resolve("index"), hash), patterns(common.resolve("info/exclude")));
+            }
+        }
+        return new WorkTree(directory, new TreeSet<>(), List.of());
+    }
+
+    Path root() {
+        return root;
+    }
+
+    /** Whether the path is a tracked file or contains one. */
+    boolean tracks(Path path) {
+        if (!path.startsWith(root) || path.equals(root)) {
+            return path.equals(root) && !tracked.isEmpty();
+        }
+        var name = root.relativize(path).toString();
+        var below = tracked.ceiling(name + "/");
+        return tracked.contains(name) || (below != null && below.startsWith(name + "/"));
+    }
+
+    /** Whether Git tracks files here, but none at the path. The contents of a submodule count as tracked. */
+    boolean isUntracked(Path path) {
+        for (var above = path; above != null && above.startsWith(root); above = above.getParent()) {
+            if (tracked.contains(root.relativize(above).toString())) {
+                return false;
+            }
+        }
+        return !tracked.isEmpty() && path.startsWith(root) && !tracks(path);
+    }
+
+    boolean ignores(Path path) {
+        return !tracks(path) && matches(path, Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    private boolean matches(Path path, boolean directory) {
+        var parent = path.getParent();
+        if (parent == null || !parent.startsWith(root)) {
+            return false;
+        }
+        var parentIgnored = ignoredDirectories.get(parent);
+        if (parentIgnored == null) {
+            parentIgnored = matches(parent, true);
+            ignoredDirectories.put(parent, parentIgnored);
+        }
+        if (parentIgnored) {
+            return true;
+        }
+        // The last matching line of the nearest file decides.
+        for (var base = parent; base != null && base.startsWith(root); base = base.getParent()) {
+            var names = List.of(base.relativize(path).toString().split("/", -1));
+            for (var pattern : patterns.computeIfAbsent(base, this::patternsOf).reversed()) {
+                if (pattern.matches(names, directory)) {
+                    return !pattern.negated();
+                }
+            }
+        }
+        return false;
+    }
+
+    private List<IgnorePattern> patternsOf(Path directory) {
+        var all = new ArrayList<>(directory.equals(root) ? excluded : List.of());
+        all.addAll(patterns(directory.resolve(".gitignore")));
+        return all;
+    }
+
+    private static List<IgnorePattern> patterns(Path file) {
+        return text(file)
+                .replace("\uFEFF", "")
+                .lines()
+                .flatMap(line -> IgnorePattern.parse(line).stream())
+                .toList();
+    }
+
+    /** Like Git, treats an unreadable file as empty. */
+    private static String text(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return "";
+        }
+        try (var in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(TEXT_BYTES), StandardCharsets.UTF_8).replace("\0", "");
+        } catch (IOException _) {
+            return "";
+        }
+    }
+}

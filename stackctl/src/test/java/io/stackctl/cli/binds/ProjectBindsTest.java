@@ -1,0 +1,278 @@
+package io.stackctl.cli.binds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.diagnostic.Code;
+import io.stackctl.diagnostic.Diagnostic;
+import io.stackctl.spec.ContainerSpec;
+import io.stackctl.spec.DataDirectory;
+import io.stackctl.spec.FileReference;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.archive.ArchiveConfigs;
+import io.stackctl.spec.archive.ArchiveEntry;
+import io.stackctl.spec.archive.ArchiveLimits;
+import io.stackctl.spec.archive.InvalidArchive;
+import io.stackctl.spec.archive.Manifest;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProjectBindsTest {
+    @TempDir
+    private Path root;
+
+    private TestProject project;
+
+    @BeforeEach
+    void createProject() throws IOException {
+        project = new TestProject(Files.createDirectory(root.resolve("project")));
+    }
+
+    private static ContainerSpec container(ProjectBinds.Result result, int service) {
+        return result.stack().orElseThrow().services().get(service).container();
+    }
+
+    private static List<ArchiveEntry> entries(ProjectBinds.Result result) throws InvalidArchive {
+        assertThat(result.diagnostics().errors()).isEmpty();
+        return Manifest.read(result.archives().firstEntry().getValue().toArray())
+                .entries();
+    }
+
+    private static void assertRefused(ProjectBinds.Result result, String message) {
+        assertThat(result.stack()).isEmpty();
+        assertThat(result.diagnostics().errors()).singleElement().satisfies(error -> {
+            assertThat(error.message()).contains(message);
+            assertThat(error.span().orElseThrow().line()).isEqualTo(2);
+            assertThat(error.label()).isPresent();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # files | .gitignore | mount | outcome
+            | | ./data:/data | volume shop_dir.data (missing here)
+            | | ./certs:/certs:ro | volume shop_dir.certs (missing here)
+            | | ../shared/db:/db | volume shop_dir.shared.db-
+            | | ~/notes:/notes | volume shop_dir.notes-
+            a/b/.gitkeep | | ./a/b:/data | volume shop_dir.a.b (empty here)
+            data/PG_VERSION | data/ | ./data:/data | volume shop_dir.data (ignored by git)
+            data/x data/.gitkeep | data/x | ./data:/data | volume shop_dir.data (its contents are ignored by git)
+            nginx.conf | | ./nginx.conf:/etc/nginx/nginx.conf | uploaded (1 file, 1B); each task writes to its own copy
+            app.env | *.env | ./app.env:/app/.env | uploaded (1 file
+            dist/a dist/b | dist | ./dist:/site:ro | uploaded (2 files
+            dist/a | dist/* | ./dist:/site:ro | uploaded (1 file
+            db/init.sql | | ./db:/docker-entrypoint-initdb.d | uploaded
+            boards/a.json | | ./boards:/var/lib/grafana/dashboards | uploaded
+            zones/example.db | | ./zones:/zones | uploaded
+            app/a app/.env | .env | ./app:/app | left out: ./app/.env
+            ../conf/a | | ../conf:/conf:ro | uploaded
+            data/x | | {type: bind, source: ./data, target: /data, x-bind: upload} | uploaded
+            data/x | | {type: bind, source: ./data, target: /data, x-bind: data} | volume shop_dir.data (x-bind: data)
+            | | /var/run/docker.sock:/var/run/docker.sock | path on the node
+            | | /:/host | path on the node
+            | | /srv/example/data:/data | data directory on the node
+            | | {type: bind, source: /srv/example, target: /data} | path on the node
+            | | {type: bind, source: /srv/example, target: /data, x-bind: data} | data directory on the node
+            | | {type: bind, source: /srv/example, target: /data, x-bind: node, bind: {create_host_path: true}} | path on the node
+            """)
+    void eachBindIsListedWithItsOutcome(ArgumentsAccessor row) throws IOException {
+        assertThat(resolve(row).listing()).singleElement().asString().contains(row.getString(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # files | .gitignore | mount | error
+            pg/PG_VERSION | | ./pg:/pg | it contains `PG_VERSION`
+            pg/PG_VERSION | pg | ./pg:/pg:ro | it contains `PG_VERSION`
+            seed/x | | ./seed:/var/lib/mysql | writable at /var/lib/mysql
+            uploads/x | | ./uploads:/srv/files | named like a data directory
+            uploads/x | uploads | ./uploads:/srv/files:ro | ignored by git and named like a data directory
+            acme.json | | ./acme.json:/acme.json | looks like a program's state
+            ../home/.ssh/id | | ~/.ssh:/root/.ssh:ro | in your home directory
+            | | ./nginx.conf:/etc/nginx/nginx.conf | `./nginx.conf` does not exist
+            | | {type: bind, source: ./x, target: /x, bind: {create_host_path: false}} | does not exist
+            | | {type: bind, source: ./x, target: /x, x-bind: upload} | does not exist
+            | | {type: bind, source: ./x, target: /x, x-bind: node} | needs an absolute source
+            x | | {type: bind, source: ./x, target: /x, x-bind: data} | needs a directory
+            """)
+    void aDoubtfulBindIsRefusedAtItsLine(ArgumentsAccessor row) throws IOException {
+        assertRefused(resolve(row), row.getString(3));
+    }
+
+    private ProjectBinds.Result resolve(ArgumentsAccessor row) throws IOException {
+        for (var name : Optional.ofNullable(row.getString(0))
+                .map(names -> List.of(names.split(" ", -1)))
+                .orElse(List.of())) {
+            project.write(name, "x");
+        }
+        project.write(".gitignore", Optional.ofNullable(row.getString(1)).orElse(""));
+        return project.resolve(row.getString(2).startsWith("{") ? row.getString(2) : "'" + row.getString(2) + "'");
+    }
+
+    @Test
+    void aWritableDirectoryOfARepositoryIsUploadedOnlyOnceGitTracksIt() throws Exception {
+        project.write("config/settings", "x");
+        project.write("other", "x");
+        project.run("git", "init", "-q");
+        project.run("git", "add", "other");
+        assertRefused(project.resolve("./config:/config"), "git neither tracks nor ignores");
+
+        project.run("git", "add", "config");
+        assertThat(entries(project.resolve("./config:/config"))).hasSize(2);
+    }
+
+    @Test
+    void theArchiveDependsOnlyOnNamesModesAndContents() throws IOException {
+        var other = new TestProject(root.resolve("elsewhere"));
+        project.write("conf/a", "1");
+        project.write("conf/b", "2");
+        other.write("conf/b", "2");
+        Files.setLastModifiedTime(other.write("conf/a", "1"), FileTime.fromMillis(0));
+        var first = project.resolve("./conf:/conf:ro");
+
+        assertThat(other.resolve("./conf:/conf:ro")).isEqualTo(first);
+        assertThat(other.resolve(other.directory() + "/conf:/conf:ro").stack()).isEqualTo(first.stack());
+
+        Files.setAttribute(other.directory().resolve("conf/a"), "unix:mode", 0700);
+        assertThat(other.resolve("./conf:/conf:ro").stack()).isNotEqualTo(first.stack());
+    }
+
+    @Test
+    void anUploadIsAConfigThatKeepsTheMountsAccessAndOwner() throws IOException {
+        project.write("conf/a", "1");
+
+        var result = project.resolve("./conf:/a:ro", "{type: bind, source: ./conf, target: /b, x-owner: '70:71'}");
+
+        assertThat(result.archives()).containsOnlyKeys("shop_files.conf");
+        assertThat(container(result, 0).mounts()).isEmpty();
+        assertThat(container(result, 0).configs())
+                .containsExactly(new FileReference(
+                        "shop_files.conf", Optional.empty(), "/a", "0", "0", ArchiveConfigs.READ_ONLY));
+        assertThat(container(result, 1).configs())
+                .containsExactly(new FileReference(
+                        "shop_files.conf", Optional.empty(), "/b", "70", "71", ArchiveConfigs.WRITABLE));
+    }
+
+    @Test
+    void dataInsideAnUploadIsLeftOutAndMountedThere() throws Exception {
+        project.write("index.html", "x");
+        project.write("uploads/photo", "x");
+        project.write(".git/config", "x");
+
+        var result = project.resolve(
+                "'.:/site:ro', /site/cache", "{type: bind, source: ./uploads, target: /uploads, x-bind: data}");
+
+        assertThat(entries(result))
+                .extracting(ArchiveEntry::path)
+                .containsExactly(".", "./cache", "./index.html", "./uploads");
+        assertThat(container(result, 0).mounts())
+                .filteredOn(mount -> mount.target().equals("/site/uploads"))
+                .singleElement()
+                .isInstanceOfSatisfying(MountSpec.Volume.class, volume -> {
+                    assertThat(volume.name()).contains("shop_dir.uploads");
+                    assertThat(volume.readOnly()).isTrue();
+                });
+    }
+
+    @Test
+    void aReaderGetsTheVolumeOfTheWriterWithAWarningAboutLocalFiles() throws IOException {
+        project.write("data/x", "x");
+        project.write(".gitignore", "data");
+
+        var result = project.resolve("./data:/in:ro", "./data:/out");
+
+        assertThat(result.archives()).isEmpty();
+        assertThat(result.listing()).hasSize(2).allMatch(line -> line.contains("volume shop_dir.data"));
+        assertThat(result.diagnostics().all()).extracting(Diagnostic::code).containsExactly(Code.FILES_NOT_UPLOADED);
+    }
+
+    @Test
+    void servicesWithinOneAbsoluteDirectoryShareItsLocation() {
+        var services = project.resolve("/srv/example:/all", "/srv/example/tv/:/tv:ro", "/srv/example-2:/x:ro")
+                .stack()
+                .orElseThrow()
+                .services();
+
+        assertThat(services)
+                .extracting(DataDirectory::of)
+                .containsExactly(
+                        List.of(new DataDirectory("shop_path.srv.example", "/srv/example", false)),
+                        List.of(new DataDirectory("shop_path.srv.example", "/srv/example", true)),
+                        List.of());
+        assertThat(services.getFirst().container().mounts())
+                .containsExactly(new MountSpec.Bind("/srv/example", "/all", false, Optional.empty(), true));
+    }
+
+    @Test
+    void similarPathsGetDifferentVolumes() {
+        var mounts = container(project.resolve("./a/b:/1, ./a.b:/2, './a b:/3', ../a/b:/4"), 0)
+                .mounts();
+
+        assertThat(mounts)
+                .extracting(mount -> ((MountSpec.Volume) mount).name())
+                .doesNotHaveDuplicates()
+                .hasSize(4);
+    }
+
+    @Test
+    void aLinkIsKeptWithinTheBindAndReplacedWithinTheProject() throws Exception {
+        project.write("conf/available/site", "x");
+        project.write("shared/common", "abc");
+        project.link("conf/enabled/site", "../available/site");
+        project.link("conf/common", "../shared/common");
+
+        assertThat(entries(project.resolve("./conf:/conf:ro")))
+                .contains(new ArchiveEntry.Link("./enabled/site", "../available/site"))
+                .anyMatch(entry -> entry instanceof ArchiveEntry.Regular file
+                        && file.path().equals("./common")
+                        && file.size() == 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "conf/link, ../../outside/file, leaves the project",
+        "conf/link, ROOT/outside/file, leaves the project",
+        "conf, ../outside, leaves the project",
+        "conf/link, ../nothing, leads to no file",
+        "conf/link, .., leads to a directory that contains it"
+    })
+    void aLinkThatCannotBeUploadedIsRefused(String link, String target, String message) throws IOException {
+        project.write("../outside/file", "x");
+        project.link(link, target.replace("ROOT", root.toString()));
+
+        assertRefused(project.resolve("./conf:/conf:ro"), message);
+    }
+
+    @Test
+    void aSpecialFileIsRefused() throws Exception {
+        project.write("conf/a", "x");
+        project.run("mkfifo", "conf/pipe");
+
+        assertRefused(project.resolve("./conf:/conf:ro"), "`./conf/pipe` is a device, socket or pipe");
+        assertRefused(project.resolve("./conf/pipe:/pipe"), "`./conf/pipe` is a device, socket or pipe");
+    }
+
+    @Test
+    void anUploadAboveALimitIsRefused() throws IOException {
+        try (var file = new RandomAccessFile(project.write("sparse", "").toFile(), "rw")) {
+            file.setLength(ArchiveLimits.UNPACKED_BYTES + 1L);
+        }
+        var noise = new byte[ArchiveLimits.STACK_BYTES];
+        new Random(1).nextBytes(noise);
+        Files.write(project.write("noise", ""), noise);
+
+        assertRefused(project.resolve("./sparse:/x:ro"), "larger than 64 MiB");
+        assertRefused(project.resolve("./noise:/x:ro"), "larger than 7 MiB after compression");
+    }
+}

@@ -1,0 +1,50 @@
+package io.stackctl.cli.binds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WorkTreeTest {
+    private static final String FILES =
+            "a.log keep.log forced.log sub/b.log sub/c.txt sub/deep/c.txt top sub/top build/x sub/build data/.gitkeep"
+                    + " data/db/x doc/a/b/x.pdf doc/x.pdf x.pdf cache/a/b v1 va #hash local out/keep.log w1 wz";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"2, sha1", "4, sha1", "2, sha256"})
+    void itIgnoresWhatGitIgnores(int indexVersion, String hash) throws Exception {
+        var project = new TestProject(directory);
+        project.run("git", "init", "-q", "--object-format=" + hash);
+        var names = List.of(FILES.split(" ", -1));
+        for (var name : names) {
+            project.write(name, "");
+        }
+        project.write(
+                ".gitignore",
+                "# comment\n*.log  \n!keep.log\n/top\nbuild/\ndata/*\n!data/.gitkeep\ndoc/**/*.pdf\ncache/**\nv[0-9]\nw[!0-9]\n\\#hash\nout\n");
+        project.write("sub/.gitignore", "!b.log\r\n/?.txt\r\n");
+        project.write(".git/info/exclude", "local\n");
+        project.run("git", "add", "-f", "forced.log", "sub/b.log", "sub/deep/c.txt");
+        project.run("git", "add", "-N", "va");
+        project.run("git", "update-index", "--index-version", Integer.toString(indexVersion));
+
+        var tree = WorkTree.around(directory.resolve("sub"));
+
+        assertThat(names.stream().filter(name -> tree.ignores(directory.resolve(name))))
+                .containsExactlyInAnyOrderElementsOf(
+                        project.run("git", "ls-files", "--others", "--ignored", "--exclude-standard")
+                                .lines()
+                                .toList())
+                .contains("a.log", "local", "out/keep.log");
+        assertThat(names.stream().filter(name -> tree.tracks(directory.resolve(name))))
+                .containsExactlyInAnyOrder("forced.log", "sub/b.log", "sub/deep/c.txt", "va");
+        assertThat(tree.isUntracked(directory.resolve("doc"))).isTrue();
+        assertThat(tree.isUntracked(directory.resolve("sub"))).isFalse();
+    }
+}

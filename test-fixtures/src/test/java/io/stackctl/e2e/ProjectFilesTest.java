@@ -1,0 +1,140 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.node.docker.ContainerDefinition;
+import io.stackctl.node.docker.ContainerDefinition.FileBind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Deploys the binds of a project to real daemons with idle engines. */
+@Tag("e2e")
+class ProjectFilesTest {
+    private static final String FAST =
+            "x-drain: 0s, deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}";
+
+    @TempDir
+    private Path root;
+
+    private Path write(String name, String content) throws IOException {
+        var file = root.resolve("project").resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, content);
+    }
+
+    private String compose(String mountsOfWeb) throws IOException {
+        return write("compose.yml", """
+                services:
+                  web: {image: "app:1", volumes: [%s], %s}
+                  other: {image: "app:1", volumes: ["./other.conf:/other.conf"], %s}
+                """.formatted(mountsOfWeb, FAST, FAST)).toString();
+    }
+
+    private static List<ContainerDefinition> running(LocalDaemon node, String service) {
+        return node.engine().running().stream()
+                .filter(container -> container.spec().name().equals(service))
+                .toList();
+    }
+
+    private static FileBind upload(LocalDaemon node, String service) {
+        return running(node, service).getFirst().files().getFirst();
+    }
+
+    @Test
+    void uploadedFilesFollowTheRevision() throws IOException {
+        write("other.conf", "other");
+        write("conf/site.conf", "password one");
+        write("conf/old.conf", "old");
+        Files.setAttribute(write("conf/run.sh", "run"), "unix:mode", 0750);
+        var file = compose("'./conf:/conf:ro'");
+        try (var node = new LocalDaemon(root, "m")) {
+            node.init();
+            assertThat(node.ask("deploy", "--project", "-c", file, "shop").all())
+                    .contains("exit code 0", "Bind ./conf -> web:/conf: uploaded (3 files");
+            var first = upload(node, "shop_web");
+            var other = upload(node, "shop_other");
+            assertThat(first.source().resolve("site.conf")).hasContent("password one");
+            assertThat(Files.getAttribute(first.source().resolve("run.sh"), "unix:mode"))
+                    .isEqualTo(0100750);
+            assertThat(Files.getFileStore(first.source()).type()).isEqualTo("tmpfs");
+            assertThat(List.of(first.readOnly(), other.readOnly())).containsExactly(true, false);
+
+            node.good("deploy", "--project", "-c", file, "shop");
+            assertThat(upload(node, "shop_web")).isEqualTo(first);
+
+            write("conf/site.conf", "password two");
+            write("conf/new.conf", "new");
+            Files.delete(root.resolve("project/conf/old.conf"));
+            assertThat(node.good("diff", "--project", "-c", file, "shop"))
+                    .contains(
+                            "./conf/new.conf  + 3 bytes",
+                            "./conf/old.conf  - 3 bytes",
+                            "./conf/site.conf  12 bytes",
+                            "1 task restarts")
+                    .doesNotContain("run.sh", "password");
+            assertThat(node.good("diff", "--project", "-c", file, "-o", "json", "shop"))
+                    .contains("./conf/new.conf");
+            node.good("deploy", "--project", "-c", file, "shop");
+            assertThat(upload(node, "shop_web").source().resolve("site.conf")).hasContent("password two");
+
+            node.good("rollback", "shop");
+            var restored = upload(node, "shop_web").source();
+            assertThat(restored.resolve("site.conf")).hasContent("password one");
+            assertThat(restored.resolve("new.conf")).doesNotExist();
+
+            compose("");
+            assertThat(node.good("diff", "--project", "-c", file, "shop"))
+                    .containsPattern("- config files.conf +\\(no longer bound\\)");
+            node.good("deploy", "--project", "-c", file, "shop");
+            assertThat(upload(node, "shop_other")).isEqualTo(other);
+
+            node.good("rm", "shop");
+            Await.until(
+                    "the files are removed",
+                    LocalDaemon.LIMIT,
+                    () -> Files.notExists(other.source()) && Files.notExists(restored));
+        }
+    }
+
+    @Test
+    void tasksStayWithTheirDataDirectories() throws IOException {
+        var file = write("compose.yml", """
+                services:
+                  writer: {image: "app:1", volumes: ["./data:/data"], %1$s}
+                  reader: {image: "app:1", volumes: ["./data:/data:ro"], %1$s}
+                  notes: {image: "app:1", volumes: ["/srv/example-notes:/data"], %1$s}
+                  backup: {image: "app:1", volumes: ["/srv/example-notes:/data:ro"], %1$s}
+                """.formatted(FAST));
+        try (var manager = new LocalDaemon(root, "m");
+                var worker = new LocalDaemon(root, "w")) {
+            manager.init();
+            worker.join(manager, "worker");
+            manager.good("deploy", "--project", "-c", file.toString(), "shop");
+            var holder = running(manager, "shop_notes").isEmpty() ? worker : manager;
+            var spare = holder.equals(worker) ? manager : worker;
+
+            assertThat(running(manager, "shop_reader")).hasSameSizeAs(running(manager, "shop_writer"));
+            assertThat(running(holder, "shop_backup")).hasSize(1);
+            assertThat(manager.good("volume", "ls", "--format", "{{.Name}} {{.NodeID}} {{.Stack}} {{.Mountpoint}}"))
+                    .contains(
+                            "shop_dir.data", "shop_path.srv.example-notes " + holder.id() + " shop /srv/example-notes");
+            assertThat(manager.ask("volume", "move", "shop_path.srv.example-notes", spare.id())
+                            .all())
+                    .contains("is the host directory /srv/example-notes");
+
+            manager.good("node", "update", "--availability", "drain", holder.id());
+            Await.until(
+                    "the task waits for its directory",
+                    LocalDaemon.LIMIT,
+                    () -> manager.good("service", "ps", "--no-trunc", "shop_notes")
+                            .contains("shop_path.srv.example-notes"));
+            assertThat(running(spare, "shop_notes")).isEmpty();
+        }
+    }
+}
