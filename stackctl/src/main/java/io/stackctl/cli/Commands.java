@@ -14,6 +14,7 @@ import io.stackctl.cli.content.ContentCommands;
 import io.stackctl.cli.context.ContextCommands;
 import io.stackctl.cli.doctor.DoctorCommand;
 import io.stackctl.cli.files.CopyCommand;
+import io.stackctl.cli.image.ImageCommands;
 import io.stackctl.cli.migration.ImportCommand;
 import io.stackctl.cli.network.NetworkCommands;
 import io.stackctl.cli.node.NodeCommands;
@@ -87,6 +88,7 @@ public final class Commands {
             group("service", "Manage services", ServiceCommands.ALL),
             group("network", "Manage networks", NetworkCommands.ALL),
             group("volume", "Manage volumes", VolumeCommands.ALL),
+            group("image", "Manage the images that the cluster stores", ImageCommands.ALL),
             group("node", "Manage nodes", NodeCommands.ALL),
             group("swarm", "Manage the swarm", ClusterCommands.SWARM),
             group("cluster", "Back up, restore and recover the cluster", ClusterCommands.CLUSTER),

@@ -3,6 +3,7 @@ package io.stackctl.node.agent;
 import io.stackctl.cluster.DataPath;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.agent.image.LoadedImages;
 import io.stackctl.node.agent.link.ManagerLink;
 import io.stackctl.node.agent.link.ManagerLink.LinkBroken;
 import io.stackctl.node.agent.probe.ConnectivityProber;
@@ -42,6 +43,7 @@ public final class Agent implements AutoCloseable {
     private final ClientRequests clients;
     private final ConnectivityProber ways;
     private final HostProber host;
+    private final Optional<LoadedImages> images;
     private final DesiredStateApplier follower;
     private final WakeSignal redescribe = new WakeSignal();
     private final Thread sessions;
@@ -103,6 +105,10 @@ public final class Agent implements AutoCloseable {
                 new VolumeCommands(link, runtime));
         this.ways = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::encryptedWay);
         this.host = new HostProber(plane::holder, plane::firewallFaults);
+        this.images = link.channel()
+                .flatMap(manager -> runtime.images()
+                        .map(engine -> new LoadedImages(settings.owner().node(), manager, engine)));
+        images.ifPresent(worker.images()::loadWith);
         this.follower = new DesiredStateApplier(worker, reporter, plane, disk, this::followed);
         this.sessions = Thread.ofVirtual().name("sessions").unstarted(this::keepSession);
         this.descriptions = Thread.ofVirtual().name("descriptions").unstarted(this::keepDescribing);
@@ -124,6 +130,7 @@ public final class Agent implements AutoCloseable {
         });
         worker.start();
         follower.start();
+        images.ifPresent(LoadedImages::start);
         descriptions.start();
         sessions.start();
     }
@@ -252,5 +259,6 @@ public final class Agent implements AutoCloseable {
         follower.close();
         ways.close();
         clients.close();
+        images.ifPresent(LoadedImages::close);
     }
 }

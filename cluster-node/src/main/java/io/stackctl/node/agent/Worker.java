@@ -116,6 +116,10 @@ public final class Worker implements AutoCloseable {
                 sockets));
     }
 
+    Images images() {
+        return tools.images();
+    }
+
     private static boolean answers(ContainerRuntime runtime) {
         try {
             runtime.describe();

@@ -16,6 +16,7 @@ import io.stackctl.node.control.api.StackLocks;
 import io.stackctl.node.control.event.EventLog;
 import io.stackctl.node.control.event.EventService;
 import io.stackctl.node.control.exec.CommandService;
+import io.stackctl.node.control.image.ImageStorage;
 import io.stackctl.node.control.leader.ElectedLeader;
 import io.stackctl.node.control.leader.ForwardedCaller;
 import io.stackctl.node.control.leader.Forwarding;
@@ -61,6 +62,7 @@ import io.stackctl.node.trust.NodePort;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.reconcile.Memo;
 import io.stackctl.reconcile.Reconciler;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -68,6 +70,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The manager part of the daemon: the store, the control loop that writes to it, and the gRPC services on top of both.
@@ -85,6 +88,7 @@ public final class ControlPlane implements AutoCloseable {
     private final ConnectivityService ways;
     private final CommandService commands;
     private final VolumeService volumes;
+    private final Optional<ImageStorage> images;
     private final EventLog happened;
     private final EventService events;
     private final OperationService operations;
@@ -111,15 +115,16 @@ public final class ControlPlane implements AutoCloseable {
             ImageDigests digests,
             Supplier<Optional<NodeCredentials>> own,
             Consumer<Throwable> fatal) {
-        this(store, peers, digests, own, Optional.empty(), fatal);
+        this(store, peers, digests, own, Optional.empty(), Optional.empty(), fatal);
     }
 
-    /** As above; {@code safeMode} is empty for normal operation. */
+    /** As above; {@code imageDirectory} is empty to store no images, and {@code safeMode} for normal operation. */
     public ControlPlane(
             Store store,
             Peers peers,
             ImageDigests digests,
             Supplier<Optional<NodeCredentials>> own,
+            Optional<Path> imageDirectory,
             Optional<SafeMode> safeMode,
             Consumer<Throwable> fatal) {
         var ids = new RandomIds();
@@ -161,6 +166,8 @@ public final class ControlPlane implements AutoCloseable {
         var elected = new ElectedLeader(self, leader::node, peers.channels(), ElectedLeader.Pause.REAL);
         this.trustRules = new TrustRuleService(publisher, loop);
         this.tokens = new TokenExchangeService(publisher, loop, elected, certificates, InstantSource.system());
+        this.images = imageDirectory.map(
+                directory -> new ImageStorage(directory, peers, loop, publisher::state, this::fresh));
         this.forwarding = new Forwarding(
                 self,
                 loop::leading,
@@ -184,11 +191,12 @@ public final class ControlPlane implements AutoCloseable {
         voters.start();
         freshness.start();
         agents.start();
+        images.ifPresent(ImageStorage::start);
     }
 
     /** Returns the services for the local socket. */
     public List<BindableService> services() {
-        return List.of(
+        List<BindableService> always = List.of(
                 forwarded(control),
                 forwarded(trustRules),
                 forwarded(operations),
@@ -197,6 +205,8 @@ public final class ControlPlane implements AutoCloseable {
                 forwarded(volumes),
                 forwarded(events),
                 agents);
+        var ofImages = images.stream().flatMap(stored -> Stream.of(forwarded(stored.forClients()), stored.forAgents()));
+        return Stream.concat(always.stream(), ofImages).toList();
     }
 
     private BindableService forwarded(BindableService service) {
@@ -216,6 +226,11 @@ public final class ControlPlane implements AutoCloseable {
         port.serve(forwarded(commands), Access.OPERATOR);
         port.serve(forwarded(volumes), Access.OPERATOR);
         port.serve(forwarded(events), Access.OPERATOR);
+        images.ifPresent(stored -> {
+            port.serve(forwarded(stored.forClients()), Access.OPERATOR);
+            port.serve(stored.forAgents(), Access.MEMBER);
+            port.serve(stored.forManagers(), Access.PEER);
+        });
         peers.raft().ifPresent(raft -> port.serve(raft, Access.PEER));
     }
 
@@ -325,6 +340,7 @@ public final class ControlPlane implements AutoCloseable {
     public void close() {
         // Commit this node's own shutdown report, so that the next leader sees it.
         loop.settle(SETTLE);
+        images.ifPresent(ImageStorage::close);
         voters.close();
         freshness.close();
         agents.close();

@@ -136,6 +136,11 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Returns the client operations on a container, without checking that it exists. */
     ContainerOperations uses(String container);
 
+    /** Returns the operations for stored images; empty if the runtime cannot load images. */
+    default Optional<EngineImages> images() {
+        return Optional.empty();
+    }
+
     /** Returns the engine's volumes; empty if the runtime has none. */
     default Optional<EngineVolumes> volumes() {
         return Optional.empty();

@@ -28,7 +28,12 @@ final class DataFiles {
     static void wipe(Path dataDirectory) throws StoreException {
         try {
             for (var name : new String[] {
-                Membership.RAFT, Membership.AGENT, Membership.CERTIFICATES, Membership.MANAGERS, Membership.PEERS
+                Membership.RAFT,
+                Membership.AGENT,
+                Membership.CERTIFICATES,
+                Membership.MANAGERS,
+                Membership.PEERS,
+                Membership.IMAGES
             }) {
                 DurableFiles.remove(dataDirectory.resolve(name));
             }

@@ -34,6 +34,7 @@ final class ManagerLogDirectory {
         DurableFiles.remove(data.resolve(Membership.RAFT));
         keys.forget();
         if (!manages) {
+            DurableFiles.remove(data.resolve(Membership.IMAGES));
             return identity;
         }
         // Write this last, so that an interrupted attempt is repeated on the next start.

@@ -69,6 +69,7 @@ final class ManagerRole implements AutoCloseable {
                 new Peers(self, store::quorum, peers, Optional.of(store.service())),
                 images,
                 certificate::credentials,
+                Optional.of(config.dataDirectory().resolve(Membership.IMAGES)),
                 config.safeMode() ? Optional.of(new SafeModeRequests()) : Optional.empty(),
                 fault -> fatal.exit("the control loop failed", fault));
         this.locks = new AutolockKeeper(keys, files, control, AutolockKeeper.over(store), certificate::renewNow);

@@ -72,6 +72,7 @@ public final class Membership implements AutoCloseable {
     static final String CERTIFICATES = "certificates";
     static final String MANAGERS = "managers";
     static final String PEERS = "peers";
+    static final String IMAGES = "images";
 
     private static final Path RESOLV_CONF = Path.of("/etc/resolv.conf");
 

@@ -14,6 +14,7 @@ import io.stackctl.wire.proto.AgentsGrpc;
 import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.EventsGrpc;
+import io.stackctl.wire.proto.ImagesGrpc;
 import io.stackctl.wire.proto.NodeProbesGrpc;
 import io.stackctl.wire.proto.OperationsGrpc;
 import io.stackctl.wire.proto.Problem;
@@ -59,6 +60,7 @@ public final class SwitchedServices extends HandlerRegistry {
                 OperationsGrpc.getServiceDescriptor(),
                 CommandsGrpc.getServiceDescriptor(),
                 VolumesGrpc.getServiceDescriptor(),
+                ImagesGrpc.getServiceDescriptor(),
                 EventsGrpc.getServiceDescriptor(),
                 NodeProbesGrpc.getServiceDescriptor(),
                 AgentsGrpc.getServiceDescriptor());

@@ -15,7 +15,7 @@ import java.util.Set;
 public final class DurableFiles {
     private DurableFiles() {}
 
-    static void createPrivateFolder(Path folder) throws IOException {
+    public static void createPrivateFolder(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             return;
         }
@@ -42,7 +42,7 @@ public final class DurableFiles {
     }
 
     /** Syncs the directory's entries to disk. */
-    static void syncFolder(Path folder) throws IOException {
+    public static void syncFolder(Path folder) throws IOException {
         try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -352,6 +352,11 @@ public final class ClusterClient implements AutoCloseable {
         return new ContainerClient(channel);
     }
 
+    /** Returns the client for stored images, on the same connection. */
+    public ImageClient images() {
+        return new ImageClient(channel);
+    }
+
     /** Returns the client for volumes, on the same connection. */
     public VolumeClient volumes() {
         return new VolumeClient(channel);

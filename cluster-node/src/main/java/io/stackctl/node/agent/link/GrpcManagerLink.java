@@ -51,6 +51,11 @@ public final class GrpcManagerLink implements ManagerLink {
                 AgentsGrpc.newBlockingV2Stub(channels.current()).publishCommand());
     }
 
+    @Override
+    public Optional<Supplier<Channel>> channel() {
+        return Optional.of(channels::current);
+    }
+
     /** Returns the leader's address if the manager that was called is not the leader and knows the address. */
     private static Optional<String> leader(StatusException failure) {
         return detail(failure, ProblemKind.PROBLEM_KIND_NOT_THE_LEADER);

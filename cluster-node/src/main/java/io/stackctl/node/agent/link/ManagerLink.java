@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.link;
 
+import io.grpc.Channel;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
@@ -7,6 +8,7 @@ import io.stackctl.wire.proto.LogChunk;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.Standing;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** An agent's connection to a manager. */
 public interface ManagerLink {
@@ -18,6 +20,11 @@ public interface ManagerLink {
 
     /** Opens a stream for one command in a container. */
     CommandStream openCommand() throws LinkBroken;
+
+    /** Supplies the channel to the current manager, for downloading images; empty if the link has none. */
+    default Optional<Supplier<Channel>> channel() {
+        return Optional.empty();
+    }
 
     /** An open session. One thread sends, another receives. */
     interface Session extends AutoCloseable {

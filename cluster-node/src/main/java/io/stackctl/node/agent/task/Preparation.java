@@ -11,6 +11,7 @@ import io.stackctl.node.docker.image.Images;
 import io.stackctl.node.docker.mount.SecretFiles.Placed;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.NetworkAttachment;
+import io.stackctl.spec.StoredReference;
 import io.stackctl.view.AssignedFile;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.TaskAssignment;
@@ -55,7 +56,9 @@ final class Preparation {
             networks.add(network.get());
         }
         var container = task.spec().container();
-        if (!imageReady(task.key().service(), container.image(), container.pull())) {
+        // The pull policy is about registries. A stored image never changes, and has no other source.
+        var policy = StoredReference.parse(container.image()).isPresent() ? PullPolicy.MISSING : container.pull();
+        if (!imageReady(task.key().service(), container.image(), policy)) {
             return new Progress.Waits("pulling image " + container.image());
         }
         var resolvConf =

@@ -5,6 +5,7 @@ import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.plan.ImageCatalog;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -50,16 +51,25 @@ public final class ImageDigests {
 
     Resolved<StackSpec> resolved(
             StackSpec stack, ResolveImageMessage resolve, ClusterState state, RequestLogins logins) {
+        var stored = new TreeMap<String, ServiceSpec>();
+        for (var service : stack.services()) {
+            ImageCatalog.resolve(state, stack.name(), service).ifPresent(pinned -> stored.put(service.name(), pinned));
+        }
         var running = running(stack, state, resolve);
         var asked = resolve == ResolveImageMessage.RESOLVE_IMAGE_NEVER
                 ? List.<ServiceSpec>of()
                 : stack.services().stream()
+                        .filter(service -> !stored.containsKey(service.name()))
                         .filter(service -> !running.containsKey(service.name()))
                         .filter(service -> worthAsking(service, state))
                         .toList();
         var answers = RegistryLookups.of(registry, asked, logins);
         var services = new ArrayList<ServiceSpec>();
         for (var service : stack.services()) {
+            if (stored.containsKey(service.name())) {
+                services.add(stored.get(service.name()));
+                continue;
+            }
             services.add(Optional.ofNullable(running.get(service.name()))
                     .map(image -> service.withContainer(service.container().withImage(image)))
                     .orElseGet(() -> pinned(service, answers, state)));

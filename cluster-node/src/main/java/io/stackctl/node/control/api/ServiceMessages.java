@@ -6,7 +6,9 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.node.control.request.ContentRequests;
+import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.ServiceRequests;
+import io.stackctl.plan.ImageCatalog;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.Pairs;
@@ -78,6 +80,17 @@ final class ServiceMessages {
         RequestLimits.check(List.of(sent), state);
         // The manager determines the platforms from the image, which may have changed.
         var spec = sent.withPlacement(sent.placement().withImagePlatforms(List.of()));
+        // An update that keeps the image does not switch to a stored image of the same name, unless it asks for a
+        // lookup.
+        boolean kept = Lookup.named(state, spec.name())
+                .map(state::spec)
+                .filter(live -> live.container().image().equals(spec.container().image()))
+                .isPresent();
+        var stored =
+                kept && !conduct.getResolveImage() ? Optional.<ServiceSpec>empty() : ImageCatalog.resolve(state, spec);
+        if (stored.isPresent()) {
+            return new ImageDigests.Resolved<>(stored.get(), UncheckedImages.NONE);
+        }
         return conduct.getResolveImage()
                 ? digests.resolved(spec, state, logins)
                 : new ImageDigests.Resolved<>(spec, UncheckedImages.NONE);

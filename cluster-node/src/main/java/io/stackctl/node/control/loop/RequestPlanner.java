@@ -1,5 +1,6 @@
 package io.stackctl.node.control.loop;
 
+import io.stackctl.plan.ImageCatalog;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
@@ -51,6 +52,7 @@ final class RequestPlanner {
                 ChangeScope.refusal(ask.principal(), turn.draft(), changes)
                         .or(() -> PolicyRefusals.ofChanges(ask.principal().grant(), turn.draft(), changes))
                         .or(() -> budget.refusal(turn.draft(), changes))
+.or(() -> ImageCatalog.refusal(turn.draft(), changes).map(why -> Refusal.of(Refusal.Kind.INVALID, why)))
                         .ifPresentOrElse(refusal -> refuse(ask, refusal), () -> accept(ask, turn, changes, reply));
         }
     }

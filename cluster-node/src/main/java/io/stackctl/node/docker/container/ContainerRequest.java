@@ -11,6 +11,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NodeAccess;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.Privileges;
+import io.stackctl.spec.StoredReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class ContainerRequest {
     public static ObjectNode of(ContainerDefinition order, EngineTraits engine) {
         var spec = order.spec().container();
         var body = object();
-        body.put("Image", spec.image());
+        body.put("Image", StoredReference.inEngine(spec.image()));
         command(body, spec.command());
         strings(body, "Env", order.environment());
         order.hostname().ifPresent(name -> body.put("Hostname", name));

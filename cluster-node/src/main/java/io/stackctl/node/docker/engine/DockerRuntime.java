@@ -8,6 +8,7 @@ import io.stackctl.node.docker.ContainerOperations;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.EngineDescription;
+import io.stackctl.node.docker.EngineImages;
 import io.stackctl.node.docker.EngineLimits;
 import io.stackctl.node.docker.EngineReader;
 import io.stackctl.node.docker.EngineVolumes;
@@ -30,6 +31,7 @@ import io.stackctl.node.docker.container.EngineTraits;
 import io.stackctl.node.docker.exec.EngineContainerOperations;
 import io.stackctl.node.docker.http.EngineCall;
 import io.stackctl.node.docker.http.EngineHttp;
+import io.stackctl.node.docker.image.DockerImages;
 import io.stackctl.node.docker.image.ImageName;
 import io.stackctl.node.docker.image.RegistryAccess;
 import io.stackctl.node.docker.logs.ContainerLogs;
@@ -40,6 +42,7 @@ import io.stackctl.node.docker.network.LegacyMacInterfaces;
 import io.stackctl.node.docker.volume.DockerVolumes;
 import io.stackctl.node.docker.volume.ExistingVolumes;
 import io.stackctl.node.docker.volume.SharedVolumes;
+import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.NetworkAssignment;
 import java.io.IOException;
@@ -110,7 +113,13 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public Optional<LocalImage> image(String reference) throws RuntimeFailure {
-        return find(EngineCall.get("images", reference, "json")).map(LocalImage::read);
+        return find(EngineCall.get("images", StoredReference.inEngine(reference), "json"))
+                .map(LocalImage::read);
+    }
+
+    @Override
+    public Optional<EngineImages> images() {
+        return Optional.of(new DockerImages(http));
     }
 
     @Override

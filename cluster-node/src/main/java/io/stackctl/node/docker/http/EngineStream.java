@@ -48,6 +48,13 @@ public final class EngineStream implements AutoCloseable {
         return open(engine, head, new byte[0]);
     }
 
+    /** Like {@link #upload}, for a POST request whose response ends with the connection. */
+    public static EngineStream post(URI engine, String target) throws IOException, RuntimeFailure {
+        var head = "POST " + target + " HTTP/1.1\r\nHost: docker\r\nExpect: 100-continue\r\nConnection: close\r\n"
+                + "Content-Type: application/x-tar\r\nTransfer-Encoding: chunked\r\n\r\n";
+        return open(engine, head, new byte[0]);
+    }
+
     private static EngineStream open(URI engine, String head, byte[] content) throws IOException, RuntimeFailure {
         boolean unix = "unix".equals(engine.getScheme());
         SocketAddress address = unix

@@ -5,6 +5,7 @@ import io.stackctl.node.docker.EngineLimits;
 import io.stackctl.node.docker.RegistryLimits;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.spec.StoredReference;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,8 +34,22 @@ public final class Images {
         }
     };
 
+    private volatile Loader loader = _ -> {
+        throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "this node cannot load images");
+    };
+
     public Images(ContainerRuntime runtime) {
         this.runtime = runtime;
+    }
+
+    /** Loads an image that the managers store. */
+    public interface Loader {
+        void load(StoredReference reference) throws RuntimeFailure, InterruptedException;
+    }
+
+    /** Sets the source of stored images, which needs the agent's connection. */
+    public void loadWith(Loader stored) {
+        loader = stored;
     }
 
     /**
@@ -125,7 +140,12 @@ public final class Images {
             }
             pulls.acquire();
             try {
-                runtime.pull(wanted.reference(), wanted.login());
+                var stored = StoredReference.parse(wanted.reference());
+                if (stored.isPresent()) {
+                    loader.load(stored.get());
+                } else {
+                    runtime.pull(wanted.reference(), wanted.login());
+                }
             } finally {
                 pulls.release();
             }

@@ -1,0 +1,97 @@
+package io.stackctl.node.control.image;
+
+import io.grpc.Context;
+import io.grpc.StatusException;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.wire.proto.BlobMessage;
+import io.stackctl.wire.proto.ImageReplicasGrpc;
+import io.stackctl.wire.proto.SurveyBlobsReply;
+import io.stackctl.wire.proto.SurveyBlobsRequest;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** Asks this leader and the responding managers which blobs they have. */
+record BlobSurvey(Managers managers, ReplicaService own) {
+    /** What a survey does to the blobs. */
+    enum Purpose {
+        LIST,
+        /** Keeps them from being collected. */
+        HOLD,
+        /** Also makes every manager copy those that it lacks. */
+        REPLICATE
+    }
+
+    /**
+     * One manager's blobs.
+     *
+     * @param sizes the complete blobs
+     * @param bytes includes unfinished blobs
+     * @param refusal why it cannot store more; empty if it can
+     */
+    record Disk(Map<String, Long> sizes, long bytes, String refusal) {
+        static Disk of(SurveyBlobsReply reply) {
+            var sizes = new HashMap<String, Long>();
+            reply.getPresentList().forEach(blob -> sizes.put(blob.getDigest(), blob.getSize()));
+            long complete = reply.getPresentList().stream()
+                    .mapToLong(BlobMessage::getSize)
+                    .sum();
+            return new Disk(sizes, complete + reply.getPartialBytes(), reply.getRefusal());
+        }
+
+        boolean has(Collection<String> digests) {
+            return sizes.keySet().containsAll(digests);
+        }
+    }
+
+    /** Returns this manager's disk first, followed by those of the managers that responded. */
+    List<Disk> ask(List<String> digests, Purpose purpose) throws StatusException, InterruptedException {
+        var request = request(digests, purpose);
+        var asked = send(request);
+        var disks = new ArrayList<>(List.of(Disk.of(own.survey(request))));
+        for (var reply : asked) {
+            try {
+                disks.add(Disk.of(reply.get()));
+            } catch (ExecutionException _) {
+                // A manager that does not respond counts as having nothing.
+            }
+        }
+        return disks;
+    }
+
+    /** Starts the replication of a blob without waiting for it. */
+    void announce(String digest) {
+        Context.ROOT.run(() -> send(request(List.of(digest), Purpose.REPLICATE)));
+    }
+
+    /** Returns the digests that none of the disks has. */
+    static List<String> missing(List<Disk> disks, List<String> digests) {
+        return digests.stream()
+                .filter(digest -> disks.stream().noneMatch(disk -> disk.sizes().containsKey(digest)))
+                .toList();
+    }
+
+    private static SurveyBlobsRequest request(List<String> digests, Purpose purpose) {
+        return SurveyBlobsRequest.newBuilder()
+                .addAllDigests(digests)
+                .setHold(purpose != Purpose.LIST)
+                .setFetch(purpose == Purpose.REPLICATE)
+                .build();
+    }
+
+    private List<Future<SurveyBlobsReply>> send(SurveyBlobsRequest request) {
+        var asked = new ArrayList<Future<SurveyBlobsReply>>();
+        for (NodeId manager : managers.responding()) {
+            managers.channel(manager)
+                    .ifPresent(channel -> asked.add(ImageReplicasGrpc.newFutureStub(channel)
+                            .withDeadlineAfter(ImageLimits.SURVEY.toNanos(), TimeUnit.NANOSECONDS)
+                            .surveyBlobs(request)));
+        }
+        return asked;
+    }
+}

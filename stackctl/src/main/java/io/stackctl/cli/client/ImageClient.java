@@ -1,0 +1,86 @@
+package io.stackctl.cli.client;
+
+import io.grpc.Channel;
+import io.stackctl.wire.ImageConfig;
+import io.stackctl.wire.proto.ImagesGrpc;
+import io.stackctl.wire.proto.ListImagesRequest;
+import io.stackctl.wire.proto.RemoveImageRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** The images that the managers store. An empty stack name refers to the images that every stack may use. */
+public final class ImageClient {
+    private final Channel channel;
+
+    /**
+     * An image to upload.
+     *
+     * @param tag whether deploys resolve {@code name} to it from now on
+     * @param configs one for each platform
+     * @param compress whether the connection is slow enough for compression to save time
+     */
+    public record Upload(String stack, String name, boolean tag, List<ImageConfig> configs, boolean compress) {}
+
+    /** Provides the blobs that the cluster lacks, and receives the progress. */
+    public interface Source {
+        /** Announces the blobs that are opened next. */
+        void prepare(List<String> digests) throws IOException, InterruptedException;
+
+        /** Returns a lower bound of the blob's size. */
+        long leastSize(String digest) throws IOException;
+
+        /** Opens the uncompressed blob. */
+        InputStream open(String digest) throws IOException;
+
+        /** Reports how many bytes a majority of managers has. */
+        void replicated(long bytes, long total);
+    }
+
+    /** A recorded image. {@code layers} and {@code bytes} are what had to be sent. */
+    public record Uploaded(String reference, int layers, long bytes, List<String> warnings) {}
+
+    ImageClient(Channel channel) {
+        this.channel = channel;
+    }
+
+    /** Uploads what the cluster lacks, and returns once a majority of managers has the image. */
+    public Uploaded push(Upload upload, Source source) throws ClusterException, IOException, InterruptedException {
+        return new ImageUpload(channel, upload, source).run();
+    }
+
+    public List<ImageState> list() throws ClusterException, InterruptedException {
+        var reply = Calls.retried(() -> stub(channel).listImages(ListImagesRequest.getDefaultInstance()));
+        return reply.getImagesList().stream()
+                .map(image -> new ImageState(
+                        image.getStack(),
+                        image.getName(),
+                        image.getReference(),
+                        image.getTagged(),
+                        image.getPlatformsList(),
+                        image.getSize(),
+                        Instant.ofEpochSecond(image.getPushedAt()),
+                        image.getCopies(),
+                        reply.getManagers(),
+                        image.getServicesList()))
+                .toList();
+    }
+
+    /** With {@code force}, an image that is in use loses its tag. */
+    public void remove(String stack, String image, boolean force) throws ClusterException, InterruptedException {
+        var request = RemoveImageRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setStack(stack)
+                .setImage(image)
+                .setForce(force)
+                .build();
+        var _ = Calls.retried(() -> stub(channel).removeImage(request));
+    }
+
+    static ImagesGrpc.ImagesBlockingStub stub(Channel channel) {
+        return ImagesGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+}

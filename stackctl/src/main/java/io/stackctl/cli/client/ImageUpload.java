@@ -1,0 +1,170 @@
+package io.stackctl.cli.client;
+
+import io.grpc.Channel;
+import io.grpc.StatusException;
+import io.stackctl.cli.client.ClusterException.Reason;
+import io.stackctl.wire.BlobChunks;
+import io.stackctl.wire.proto.BlobMessage;
+import io.stackctl.wire.proto.CommitImageReply;
+import io.stackctl.wire.proto.CommitImageRequest;
+import io.stackctl.wire.proto.FindBlobsRequest;
+import io.stackctl.wire.proto.ImageDigestsMessage;
+import io.stackctl.wire.proto.ImagesGrpc;
+import io.stackctl.wire.proto.UploadBlobPart;
+import io.stackctl.wire.proto.UploadBlobStart;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/** One push. After an interruption, it asks what the cluster has and continues from there, as long as that makes progress. */
+final class ImageUpload {
+    /** How long a manager may accept nothing. It first reads the part that it already has. */
+    private static final Duration STALL = Duration.ofMinutes(5);
+
+    private static final Duration REPLICATION_STALL = Duration.ofMinutes(2);
+
+    /** Ranks a complete blob above any number of bytes of an unfinished blob. */
+    private static final long BLOB_WEIGHT = 1L << 48;
+
+    private final Channel channel;
+    private final ImageClient.Upload image;
+    private final ImageClient.Source source;
+    private final CommitImageRequest commit;
+    private final Set<String> sent = new HashSet<>();
+    private long bytes;
+    private long leastRemaining = Long.MAX_VALUE;
+    private Optional<BackOff> retries = Optional.empty();
+
+    ImageUpload(Channel channel, ImageClient.Upload image, ImageClient.Source source) {
+        this.channel = channel;
+        this.image = image;
+        this.source = source;
+        var request = CommitImageRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setStack(image.stack())
+                .setName(image.name())
+                .setTag(image.tag());
+        image.configs()
+                .forEach(config -> request.addVariants(ImageDigestsMessage.newBuilder()
+                        .setConfig(config.digest())
+                        .addAllLayers(config.layers())));
+        this.commit = request.build();
+    }
+
+    ImageClient.Uploaded run() throws ClusterException, IOException, InterruptedException {
+        while (true) {
+            try {
+                sendMissing();
+                var reply = commit();
+                image.configs().forEach(config -> sent.remove(config.digest()));
+                return new ImageClient.Uploaded(reply.getReference(), sent.size(), bytes, reply.getWarningsList());
+            } catch (ClusterException failure) {
+                if (failure.reason() != Reason.TRY_AGAIN) {
+                    throw failure;
+                }
+                var backOff = retries.orElseGet(() -> new BackOff(Limits.RETRY));
+                retries = Optional.of(backOff);
+                if (!backOff.pause()) {
+                    throw new ClusterException(
+                            failure.reason(),
+                            "cannot upload image " + image.name() + ": " + failure.getMessage()
+                                    + "\nNo service was changed. Run the command again to resume the upload.");
+                }
+            }
+        }
+    }
+
+    private void sendMissing() throws ClusterException, IOException, InterruptedException {
+        var request = FindBlobsRequest.newBuilder()
+                .setStack(image.stack())
+                .addAllDigests(image.configs().stream()
+                        .flatMap(config -> Stream.concat(config.layers().stream(), Stream.of(config.digest())))
+                        .distinct()
+                        .toList())
+                .build();
+        List<BlobMessage> missing =
+                Calls.once(() -> ImageClient.stub(channel).findBlobs(request)).getMissingList();
+        long remaining =
+                missing.stream().mapToLong(blob -> BLOB_WEIGHT - blob.getSize()).sum();
+        if (remaining < leastRemaining) {
+            leastRemaining = remaining;
+            retries = Optional.empty();
+        }
+        if (!missing.isEmpty()) {
+            source.prepare(missing.stream().map(BlobMessage::getDigest).toList());
+        }
+        for (var blob : missing) {
+            send(blob.getDigest(), blob.getSize());
+            sent.add(blob.getDigest());
+        }
+    }
+
+    private void send(String digest, long offset) throws ClusterException, IOException, InterruptedException {
+        var start = UploadBlobStart.newBuilder()
+                .setStack(image.stack())
+                .setDigest(digest)
+                .setOffset(offset)
+                .setLeastSize(source.leastSize(digest));
+        var call = ImagesGrpc.newBlockingV2Stub(channel).uploadBlob();
+        long stall = STALL.toNanos();
+        try (var content = source.open(digest)) {
+            boolean open =
+                    call.write(UploadBlobPart.newBuilder().setStart(start).build(), stall, TimeUnit.NANOSECONDS);
+            var buffer = new byte[BlobChunks.BYTES];
+            // If the manager has more bytes than the blob, sending none makes it verify and discard them.
+            for (long left = offset, length = 1; open && left > 0 && length > 0; left -= length) {
+                length = content.readNBytes(buffer, 0, (int) Math.min(left, buffer.length));
+            }
+            var chunks = new BlobChunks(image.compress());
+            for (int length; open && (length = content.readNBytes(buffer, 0, buffer.length)) > 0; ) {
+                var chunk = chunks.next(buffer, length);
+                open = call.write(UploadBlobPart.newBuilder().setChunk(chunk).build(), stall, TimeUnit.NANOSECONDS);
+                bytes += chunk.getData().size();
+            }
+            if (open) {
+                call.halfClose();
+            }
+            while (call.read(stall, TimeUnit.NANOSECONDS) != null) {
+                // The status follows the reply.
+            }
+        } catch (StatusException failure) {
+            throw Calls.of(failure);
+        } catch (TimeoutException _) {
+            throw new ClusterException(Reason.TRY_AGAIN, "the manager stopped accepting data");
+        } finally {
+            call.cancel("the upload has ended", null);
+        }
+    }
+
+    private CommitImageReply commit() throws ClusterException, InterruptedException {
+        var backOff = new BackOff(REPLICATION_STALL);
+        long copied = 0;
+        while (true) {
+            var reply = Calls.once(() -> ImageClient.stub(channel).commitImage(commit));
+            if (!reply.getReference().isEmpty()) {
+                return reply;
+            }
+            if (reply.getMissingCount() > 0) {
+                throw new ClusterException(Reason.TRY_AGAIN, "the manager that had received its layers is unreachable");
+            }
+            source.replicated(reply.getCopied(), reply.getTotal());
+            if (reply.getCopied() > copied) {
+                copied = reply.getCopied();
+                backOff = new BackOff(REPLICATION_STALL);
+            }
+            if (!backOff.pause()) {
+                throw new ClusterException(
+                        Reason.TIMEOUT,
+                        "image " + image.name() + " did not reach a majority of managers; check them with"
+                                + " stackctl node ls, and run the command again to resume the upload");
+            }
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.stackctl.cli.image;
+
+import io.stackctl.cli.client.ClusterClient;
+import io.stackctl.cli.client.ClusterException;
+import io.stackctl.cli.client.HostAddress;
+import io.stackctl.cli.client.ImageClient;
+import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.listing.Sizes;
+import io.stackctl.cli.progress.TransferLine;
+import io.stackctl.spec.StoredReference;
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.ImageConfig;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Uploads images from the user's engine to the managers. In every method, {@code name} is the name that the cluster shows,
+ * and {@code local} has one image of the engine for each platform.
+ */
+public final class ImagePush {
+    private final CommandContext context;
+    private final ClusterClient client;
+    private final boolean quiet;
+
+    public ImagePush(CommandContext context, ClusterClient client, boolean quiet) {
+        this.context = context;
+        this.client = client;
+        this.quiet = quiet;
+    }
+
+    /** Whether the user's engine is reachable and has the image. */
+    public static boolean isLocal(CommandContext context, String image) throws InterruptedException {
+        try {
+            return LocalImage.inspect(new LocalEngine(context.environment()), image)
+                    .has("Id");
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns what a push would return, without uploading anything. */
+    public static PushedImage identify(CommandContext context, String name, List<String> local)
+            throws CommandException, InterruptedException {
+        try (var progress = new TransferLine(context, true);
+                var blobs = new LocalBlobs(name, progress)) {
+            return read(context, name, local, blobs);
+        } catch (IOException | DecodeException failure) {
+            throw unreadable(name, failure);
+        }
+    }
+
+    /** Uploads an image for a deploy of the stack. The cluster keeps it while a retained revision uses it. */
+    public PushedImage push(String stack, String name, List<String> local)
+            throws CommandException, ClusterException, InterruptedException {
+        return push(stack, name, local, false);
+    }
+
+    /** With {@code tag}, later deploys resolve the name to this image. */
+    PushedImage push(String stack, String name, List<String> local, boolean tag)
+            throws CommandException, ClusterException, InterruptedException {
+        try (var progress = new TransferLine(context, quiet);
+                var blobs = new LocalBlobs(name, progress)) {
+            var image = read(context, name, local, blobs);
+            boolean remote = !(context.host() instanceof HostAddress.Unix);
+            var uploaded =
+                    client.images().push(new ImageClient.Upload(stack, name, tag, blobs.configs(), remote), blobs);
+            uploaded.warnings().forEach(warning -> progress.tell("warning: " + warning));
+            long layers = blobs.configs().stream()
+                    .flatMap(config -> config.layers().stream())
+                    .distinct()
+                    .count();
+            progress.step("Image " + name + ": sent " + uploaded.layers() + " of " + layers
+                    + (layers == 1 ? " layer (" : " layers (") + Sizes.binary(uploaded.bytes(), 1) + ")");
+            return new PushedImage(uploaded.reference(), image.platforms());
+        } catch (IOException | DecodeException failure) {
+            throw unreadable(name, failure);
+        }
+    }
+
+    private static PushedImage read(CommandContext context, String name, List<String> local, LocalBlobs blobs)
+            throws CommandException, IOException, DecodeException, InterruptedException {
+        if (StoredReference.of(name, "0".repeat(64)).isEmpty()) {
+            throw CommandException.error("invalid image name: " + name
+                    + "; expected NAME[:TAG], with a name in lowercase and without a digest");
+        }
+        for (var image : local) {
+            blobs.add(new LocalEngine(context.environment()), image);
+        }
+        var configs = blobs.configs();
+        return new PushedImage(
+                StoredReference.of(name, ImageConfig.imageId(configs))
+                        .orElseThrow(() -> new IOException("the engine reported an invalid image ID"))
+                        .text(),
+                // In the managers' order, so that a plan is the same before and after the upload.
+                configs.stream()
+                        .sorted(Comparator.comparing(ImageConfig::digest))
+                        .map(ImageConfig::platform)
+                        .toList());
+    }
+
+    private static CommandException unreadable(String name, Exception failure) {
+        return CommandException.error(
+                "cannot read image " + name + " from the local Docker Engine: " + failure.getMessage());
+    }
+}

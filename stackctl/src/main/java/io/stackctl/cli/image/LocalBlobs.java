@@ -1,0 +1,93 @@
+package io.stackctl.cli.image;
+
+import io.stackctl.cli.client.ImageClient;
+import io.stackctl.cli.progress.TransferLine;
+import io.stackctl.wire.ImageConfig;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The blobs of one image, which has a local image for each of its platforms. */
+final class LocalBlobs implements ImageClient.Source, Closeable {
+    private final String name;
+    private final TransferLine progress;
+    private final List<LocalImage> images = new ArrayList<>();
+    private final List<ImageConfig> configs = new ArrayList<>();
+    private final Map<String, LocalImage> owners = new HashMap<>();
+    private final Map<String, SavedImage> prepared = new HashMap<>();
+    private long total;
+    private long read;
+    private boolean replicating;
+
+    LocalBlobs(String name, TransferLine progress) {
+        this.name = name;
+        this.progress = progress;
+    }
+
+    void add(LocalEngine engine, String local) throws IOException, InterruptedException {
+        var image = new LocalImage(engine, local, progress);
+        images.add(image);
+        var config = image.config();
+        configs.add(config);
+        owners.put(config.digest(), image);
+        config.layers().forEach(layer -> owners.putIfAbsent(layer, image));
+    }
+
+    List<ImageConfig> configs() {
+        return List.copyOf(configs);
+    }
+
+    @Override
+    public void prepare(List<String> digests) throws IOException, InterruptedException {
+        total = 0;
+        read = 0;
+        for (var digest : digests) {
+            var saved = find(owners, digest).saved();
+            prepared.put(digest, saved);
+            total += saved.size(digest);
+        }
+        replicating = false;
+        progress.step("Uploading image " + name);
+    }
+
+    @Override
+    public long leastSize(String digest) throws IOException {
+        return find(prepared, digest).size(digest);
+    }
+
+    @Override
+    public InputStream open(String digest) throws IOException {
+        return find(prepared, digest).open(digest, bytes -> {
+            read += bytes;
+            progress.copied(read, total);
+        });
+    }
+
+    @Override
+    public void replicated(long bytes, long size) {
+        if (!replicating) {
+            replicating = true;
+            progress.step("Waiting for a majority of managers to store image " + name);
+        }
+        progress.copied(bytes, size);
+    }
+
+    private static <T> T find(Map<String, T> known, String digest) throws IOException {
+        var found = known.get(digest);
+        if (found == null) {
+            throw new IOException("the manager asked for a layer that the image does not have");
+        }
+        return found;
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (var image : images) {
+            image.close();
+        }
+    }
+}

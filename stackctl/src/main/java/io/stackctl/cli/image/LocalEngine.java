@@ -1,0 +1,86 @@
+package io.stackctl.cli.image;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/** Runs the docker CLI, which knows how to reach the user's engine through contexts, TLS and SSH. */
+record LocalEngine(Map<String, String> environment) {
+    private static final int ERROR_BYTES = 4 << 10;
+
+    /** Consumes the standard output. */
+    interface Output<T> {
+        T read(InputStream output) throws IOException;
+    }
+
+    /** Thrown if docker exits with an error. The message is docker's. */
+    static final class Failed extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Failed(String message) {
+            super(message);
+        }
+    }
+
+    <T> T run(List<String> arguments, Output<T> output) throws IOException, InterruptedException {
+        var command = new ArrayList<>(List.of(program()));
+        command.addAll(arguments);
+        var builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
+        Process process;
+        try {
+            process = builder.start();
+        } catch (IOException missing) {
+            throw new IOException("cannot run docker: install the Docker CLI on this host", missing);
+        }
+        try {
+            process.getOutputStream().close();
+            var errors = new FutureTask<>(() -> {
+                var text = process.getErrorStream().readNBytes(ERROR_BYTES);
+                process.getErrorStream().transferTo(OutputStream.nullOutputStream());
+                return new String(text, StandardCharsets.UTF_8).strip();
+            });
+            Thread.ofPlatform().daemon().name("docker-errors").start(errors);
+            var result = output.read(process.getInputStream());
+            int code = process.waitFor();
+            if (code != 0) {
+                throw new Failed(errors.get().isEmpty() ? "docker exited with code " + code : errors.get());
+            }
+            return result;
+        } catch (ExecutionException failure) {
+            throw new IOException("cannot read the error message of docker", failure);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /** Java would search the PATH of this process, and not that of the command's environment. */
+    private String program() {
+        return Arrays.stream(environment.getOrDefault("PATH", "").split(":"))
+                .filter(directory -> !directory.isEmpty())
+                .map(directory -> Path.of(directory, "docker"))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst()
+                .map(Path::toString)
+                .orElse("docker");
+    }
+
+    /** The directory for large temporary files. The usual /tmp is often in memory. */
+    Path temporaryDirectory() {
+        var chosen = environment.getOrDefault("TMPDIR", "");
+        if (!chosen.isEmpty()) {
+            return Path.of(chosen);
+        }
+        var onDisk = Path.of("/var/tmp");
+        return Files.isWritable(onDisk) ? onDisk : Path.of(System.getProperty("java.io.tmpdir"));
+    }
+}

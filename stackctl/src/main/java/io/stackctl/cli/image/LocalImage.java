@@ -1,0 +1,141 @@
+package io.stackctl.cli.image;
+
+import io.stackctl.cli.command.FileErrors;
+import io.stackctl.cli.progress.TransferLine;
+import io.stackctl.spec.Platform;
+import io.stackctl.wire.BlobChunks;
+import io.stackctl.wire.ImageConfig;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** An image in the user's engine. It is saved to a temporary file only if its content is needed. */
+final class LocalImage implements Closeable {
+    /** With these storage drivers, an image's ID is its config digest. With containerd, it is that of a manifest. */
+    private static final Set<String> CLASSIC_DRIVERS = Set.of("overlay2", "vfs");
+
+    private static final int DESCRIPTION_BYTES = 2 * ImageConfig.MAX_BYTES;
+
+    private final LocalEngine engine;
+    private final String name;
+    private final JsonNode description;
+    private final TransferLine progress;
+    private Optional<SavedImage> saved = Optional.empty();
+
+    LocalImage(LocalEngine engine, String name, TransferLine progress) throws IOException, InterruptedException {
+        this.engine = engine;
+        this.name = name;
+        this.progress = progress;
+        this.description = inspect(engine, name);
+    }
+
+    static JsonNode inspect(LocalEngine engine, String name) throws IOException, InterruptedException {
+        var json = engine.run(List.of("image", "inspect", "--", name), output -> {
+            var bytes = output.readNBytes(DESCRIPTION_BYTES);
+            if (output.read() >= 0) {
+                throw new IOException("its description exceeds " + (DESCRIPTION_BYTES >> 20) + " MiB");
+            }
+            return bytes;
+        });
+        try {
+            return JsonMapper.shared().readTree(json).path(0);
+        } catch (JacksonException invalid) {
+            throw new IOException("docker image inspect did not return valid JSON", invalid);
+        }
+    }
+
+    ImageConfig config() throws IOException, InterruptedException {
+        if (description.has("Descriptor")
+                || !CLASSIC_DRIVERS.contains(
+                        description.path("GraphDriver").path("Name").asString(""))) {
+            return saved().config();
+        }
+        var layers = new ArrayList<String>();
+        description.path("RootFS").path("Layers").forEach(layer -> layers.add(digest(layer)));
+        return new ImageConfig(
+                digest(description.path("Id")),
+                new Platform(
+                        description.path("Os").asString(""),
+                        description.path("Architecture").asString("")),
+                layers);
+    }
+
+    private static String digest(JsonNode text) {
+        return text.asString("").replace(ImageConfig.ALGORITHM, "");
+    }
+
+    SavedImage saved() throws IOException, InterruptedException {
+        if (saved.isEmpty()) {
+            saved = Optional.of(save());
+        }
+        return saved.orElseThrow();
+    }
+
+    private SavedImage save() throws IOException, InterruptedException {
+        progress.step("Reading image " + name + " from the local Docker Engine");
+        var file = temporaryFile();
+        try {
+            // By ID, because a concurrent build may move the name.
+            var _ = engine.run(
+                    List.of("image", "save", "--", description.path("Id").asString("")), output -> copy(output, file));
+            return new SavedImage(file.position(0));
+        } catch (IOException | InterruptedException failure) {
+            file.close();
+            throw failure;
+        }
+    }
+
+    /** The file is private and has no name once it is open, so nothing is left behind if the process is killed. */
+    private FileChannel temporaryFile() throws IOException {
+        try {
+            return FileChannel.open(
+                    Files.createTempFile(engine.temporaryDirectory(), "stackctl-image", ".tar"),
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
+        } catch (IOException failure) {
+            throw unwritable(failure);
+        }
+    }
+
+    private long copy(InputStream output, FileChannel file) throws IOException {
+        var buffer = new byte[BlobChunks.BYTES];
+        long size = 0;
+        for (int length; (length = output.readNBytes(buffer, 0, buffer.length)) > 0; ) {
+            try {
+                for (var bytes = ByteBuffer.wrap(buffer, 0, length); bytes.hasRemaining(); ) {
+                    size += file.write(bytes);
+                }
+            } catch (IOException failure) {
+                throw unwritable(failure);
+            }
+            progress.copied(size, description.path("Size").asLong(0));
+        }
+        return size;
+    }
+
+    private IOException unwritable(IOException failure) {
+        return new IOException(
+                "cannot write a temporary copy to " + engine.temporaryDirectory() + ": " + FileErrors.reason(failure)
+                        + "; set TMPDIR to a directory with room for the image",
+                failure);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (saved.isPresent()) {
+            saved.get().close();
+        }
+    }
+}

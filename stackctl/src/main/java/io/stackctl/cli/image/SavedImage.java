@@ -1,0 +1,117 @@
+package io.stackctl.cli.image;
+
+import io.stackctl.wire.DecodeException;
+import io.stackctl.wire.ImageConfig;
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarFile;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** An archive that {@code docker save} wrote. Every engine and image store lists its files in {@code manifest.json}. */
+final class SavedImage implements Closeable {
+    private static final int BUFFER = 64 << 10;
+    private static final byte[] GZIP = {0x1f, (byte) 0x8b};
+    private static final byte[] ZSTD = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};
+
+    private final TarFile archive;
+    private final Map<String, TarArchiveEntry> files = new HashMap<>();
+    private final Map<String, TarArchiveEntry> blobs = new HashMap<>();
+    private final ImageConfig config;
+
+    SavedImage(SeekableByteChannel file) throws IOException {
+        archive = new TarFile(file);
+        archive.getEntries().forEach(entry -> files.put(entry.getName(), entry));
+        try {
+            JsonNode manifest =
+                    JsonMapper.shared().readTree(small(entry("manifest.json"))).path(0);
+            var configEntry = entry(manifest.path("Config").asString(""));
+            config = ImageConfig.parse(small(configEntry));
+            blobs.put(config.digest(), configEntry);
+            for (int at = 0; at < config.layers().size(); at++) {
+                blobs.put(
+                        config.layers().get(at),
+                        entry(manifest.path("Layers").path(at).asString("")));
+            }
+        } catch (DecodeException | JacksonException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
+        }
+    }
+
+    ImageConfig config() {
+        return config;
+    }
+
+    /** Returns the size of a blob in the archive, where it may be compressed. */
+    long size(String digest) throws IOException {
+        return blob(digest).getSize();
+    }
+
+    /** Opens an uncompressed blob. {@code read} receives the number of bytes of each read from the archive. */
+    InputStream open(String digest, LongConsumer read) throws IOException {
+        var counted = new FilterInputStream(archive.getInputStream(blob(digest))) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                int count = super.read(bytes, offset, length);
+                read.accept(Math.max(0, count));
+                return count;
+            }
+        };
+        var input = new BufferedInputStream(counted, BUFFER);
+        input.mark(ZSTD.length);
+        var magic = input.readNBytes(ZSTD.length);
+        input.reset();
+        if (Arrays.equals(magic, ZSTD)) {
+            throw new IOException(
+                    "a layer is compressed with zstd, which is not supported; build with gzip, or use a registry");
+        }
+        return Arrays.equals(Arrays.copyOf(magic, GZIP.length), GZIP) ? new GZIPInputStream(input, BUFFER) : input;
+    }
+
+    private TarArchiveEntry blob(String digest) throws IOException {
+        var entry = blobs.get(digest);
+        if (entry == null) {
+            throw new IOException("the output of docker save has no layer " + digest);
+        }
+        return entry;
+    }
+
+    /** Older engines write a layer that occurs twice as a link. */
+    private TarArchiveEntry entry(String name) throws IOException {
+        var entry = files.get(name);
+        if (entry != null && entry.isSymbolicLink()) {
+            entry = files.get(Path.of(name)
+                    .resolveSibling(entry.getLinkName())
+                    .normalize()
+                    .toString());
+        }
+        if (entry == null || !entry.isFile() || entry.isSymbolicLink()) {
+            throw new IOException("the output of docker save is incomplete; pull or build the image again");
+        }
+        return entry;
+    }
+
+    private byte[] small(TarArchiveEntry entry) throws IOException {
+        if (entry.getSize() > ImageConfig.MAX_BYTES) {
+            throw new IOException(entry.getName() + " exceeds " + (ImageConfig.MAX_BYTES >> 20) + " MiB");
+        }
+        return archive.getInputStream(entry).readAllBytes();
+    }
+
+    @Override
+    public void close() throws IOException {
+        archive.close();
+    }
+}

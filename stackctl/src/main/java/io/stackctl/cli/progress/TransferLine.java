@@ -1,0 +1,81 @@
+package io.stackctl.cli.progress;
+
+import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.listing.Sizes;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/** Prints how many bytes are copied to stderr: one updating line on a terminal, otherwise a line every few seconds. */
+public final class TransferLine implements AutoCloseable {
+    private static final Duration LIVE = Duration.ofMillis(200);
+    private static final Duration PLAIN = Duration.ofSeconds(5);
+    private static final String CLEAR_LINE = "\r\u001b[K";
+    private static final int BAR = 20;
+
+    private final CommandContext context;
+    private final boolean quiet;
+    private final boolean live;
+    private long began = System.nanoTime();
+    private long shown = began;
+    private boolean lineOpen;
+
+    public TransferLine(CommandContext context, boolean quiet) {
+        this.context = context;
+        this.quiet = quiet;
+        this.live = context.terminal().errIsTerminal()
+                && !context.environment().getOrDefault("TERM", "dumb").equals("dumb");
+    }
+
+    /** Prints the title of a step, whose rate is measured from now. */
+    public void step(String text) {
+        began = System.nanoTime();
+        shown = began;
+        if (!quiet) {
+            tell(text);
+        }
+    }
+
+    /** {@code total} is 0 if unknown. */
+    public void copied(long bytes, long total) {
+        long now = System.nanoTime();
+        if (quiet || now - shown < (live ? LIVE : PLAIN).toNanos()) {
+            return;
+        }
+        shown = now;
+        var line = text(bytes, total, now - began, live);
+        if (live) {
+            write(CLEAR_LINE + line);
+            lineOpen = true;
+        } else {
+            context.tell(line);
+        }
+    }
+
+    static String text(long bytes, long total, long nanos, boolean bar) {
+        boolean known = total >= bytes && total > 0;
+        int filled = known ? (int) (bytes * BAR / total) : 0;
+        return "  " + (bar && known ? "[" + "=".repeat(filled) + " ".repeat(BAR - filled) + "] " : "")
+                + Sizes.binary(bytes, 1)
+                + (known ? " of " + Sizes.binary(total, 1) + " (" + bytes * 100 / total + "%)" : "")
+                + ", " + Sizes.binary((long) (bytes * 1e9 / nanos), 1) + "/s";
+    }
+
+    /** Prints a line even if the progress is suppressed. */
+    public void tell(String text) {
+        close();
+        context.tell(text);
+    }
+
+    private void write(String text) {
+        context.terminal().err().writeBytes(text.getBytes(StandardCharsets.UTF_8));
+        context.terminal().err().flush();
+    }
+
+    @Override
+    public void close() {
+        if (lineOpen) {
+            write(CLEAR_LINE);
+            lineOpen = false;
+        }
+    }
+}
