@@ -57,6 +57,11 @@ public final class VisibleState {
                 .filter(config -> grant.covers(OwningStack.of(state, config)))
                 .map(Change.PutConfig::new)
                 .forEach(shown::add);
+        state.images()
+                .values()
+                .filter(image -> image.stack().isEmpty() || grant.covers(image.stack()))
+                .map(Change.PutImage::new)
+                .forEach(shown::add);
         return ClusterState.EMPTY.with(shown).restoredAs(state.revision(), state.at());
     }
 }

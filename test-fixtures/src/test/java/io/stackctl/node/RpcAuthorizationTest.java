@@ -44,6 +44,9 @@ import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.EventsGrpc;
+import io.stackctl.wire.proto.ImageReplicasGrpc;
+import io.stackctl.wire.proto.ImageSourceGrpc;
+import io.stackctl.wire.proto.ImagesGrpc;
 import io.stackctl.wire.proto.NodeAvailabilityMessage;
 import io.stackctl.wire.proto.NodeProbesGrpc;
 import io.stackctl.wire.proto.OperationsGrpc;
@@ -59,6 +62,7 @@ import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -73,6 +77,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -98,8 +103,11 @@ class RpcAuthorizationTest {
         PROBES,
         COMMANDS,
         VOLUMES,
+        IMAGES,
         EVENTS,
         DAEMON,
+        IMAGE_SOURCE,
+        IMAGE_REPLICAS,
         RAFT;
 
         ServiceDescriptor descriptor() {
@@ -114,6 +122,9 @@ class RpcAuthorizationTest {
                 case PROBES -> NodeProbesGrpc.getServiceDescriptor();
                 case COMMANDS -> CommandsGrpc.getServiceDescriptor();
                 case VOLUMES -> VolumesGrpc.getServiceDescriptor();
+                case IMAGES -> ImagesGrpc.getServiceDescriptor();
+                case IMAGE_SOURCE -> ImageSourceGrpc.getServiceDescriptor();
+                case IMAGE_REPLICAS -> ImageReplicasGrpc.getServiceDescriptor();
                 case EVENTS -> EventsGrpc.getServiceDescriptor();
                 case DAEMON -> DaemonGrpc.getServiceDescriptor();
                 case RAFT -> RaftGrpc.getServiceDescriptor();
@@ -163,7 +174,7 @@ class RpcAuthorizationTest {
     private PeerAddress address;
 
     @BeforeAll
-    void open() throws Exception {
+    void open(@TempDir Path images) throws Exception {
         var self = new Peer(MANAGER, 1);
         var raft = new RaftGrpc.RaftImplBase() {};
         manager = new ControlPlane(
@@ -171,6 +182,8 @@ class RpcAuthorizationTest {
                 new Peers(self, Optional::empty, PeerChannels.NONE, Optional.of(raft)),
                 new ImageDigests((_, _) -> Optional.empty()),
                 Optional::empty,
+                Optional.of(images),
+                Optional.empty(),
                 fatal::complete);
         manager.start();
         manager.found(
@@ -359,32 +372,33 @@ class RpcAuthorizationTest {
             case CLIENT, REVOKED_CLIENT ->
                 switch (service) {
                     case JOINING, TOKENS -> Answer.LET_IN;
-                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, EVENTS, TRUST_RULES, DAEMON ->
+                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, IMAGES, EVENTS, TRUST_RULES, DAEMON ->
                         identity == Identity.CLIENT ? Answer.LET_IN : Answer.WAS_REVOKED;
-                    case RENEWALS, AGENTS, RAFT -> Answer.NOT_A_NODE;
+                    case RENEWALS, AGENTS, IMAGE_SOURCE, IMAGE_REPLICAS, RAFT -> Answer.NOT_A_NODE;
                 };
             case WORKER, DEMOTED ->
                 switch (service) {
-                    case JOINING, TOKENS, RENEWALS, AGENTS -> Answer.LET_IN;
-                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, EVENTS, TRUST_RULES, DAEMON, RAFT ->
+                    case JOINING, TOKENS, RENEWALS, AGENTS, IMAGE_SOURCE -> Answer.LET_IN;
+                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, IMAGES, EVENTS, TRUST_RULES, DAEMON, IMAGE_REPLICAS, RAFT ->
                         Answer.NOT_A_MANAGER;
                 };
             case REMOVED ->
                 switch (service) {
                     case RENEWALS,
                             AGENTS,
+                            IMAGE_SOURCE,
                             CONTROL,
                             OPERATIONS,
                             PROBES,
                             COMMANDS,
                             VOLUMES,
-                            EVENTS,
+                            IMAGES, EVENTS,
                             TRUST_RULES,
                             DAEMON -> Answer.WAS_REMOVED;
                     case JOINING, TOKENS -> Answer.LET_IN;
                     // Decided by the list of removed nodes, because a node that is merely unknown may be newer than
                     // this state.
-                    case RAFT -> Answer.NOT_A_MANAGER;
+                    case IMAGE_REPLICAS, RAFT -> Answer.NOT_A_MANAGER;
                 };
         };
     }

@@ -7,7 +7,7 @@ import io.stackctl.cli.client.ImageClient;
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.listing.Sizes;
-import io.stackctl.cli.progress.TransferLine;
+import io.stackctl.cli.transfer.TransferLine;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.ImageConfig;

@@ -1,7 +1,7 @@
 package io.stackctl.cli.image;
 
 import io.stackctl.cli.client.ImageClient;
-import io.stackctl.cli.progress.TransferLine;
+import io.stackctl.cli.transfer.TransferLine;
 import io.stackctl.wire.ImageConfig;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.stackctl.cli.image;
 
 import io.stackctl.cli.command.FileErrors;
-import io.stackctl.cli.progress.TransferLine;
+import io.stackctl.cli.transfer.TransferLine;
 import io.stackctl.spec.Platform;
 import io.stackctl.wire.BlobChunks;
 import io.stackctl.wire.ImageConfig;

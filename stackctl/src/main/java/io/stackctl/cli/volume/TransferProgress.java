@@ -3,7 +3,7 @@ package io.stackctl.cli.volume;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.VolumeClient;
 import io.stackctl.cli.command.CommandContext;
-import io.stackctl.cli.progress.TransferLine;
+import io.stackctl.cli.transfer.TransferLine;
 
 /** Prints a transfer's progress to stderr: one updating line on a terminal, otherwise a line every few seconds. */
 final class TransferProgress implements VolumeClient.Progress, AutoCloseable {

@@ -20,6 +20,7 @@ import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.EventsGrpc;
 import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.ImagesGrpc;
 import io.stackctl.wire.proto.NodeProbesGrpc;
 import io.stackctl.wire.proto.OperationsGrpc;
 import io.stackctl.wire.proto.TrustRulesGrpc;
@@ -27,13 +28,14 @@ import io.stackctl.wire.proto.VolumesGrpc;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The rule for each client call. A call that is missing here is refused, even for an admin. */
 final class CallRules {
     private static final Map<String, CallRule<?>> RULES = Stream.of(
-                    reads(), stackWrites(), objectWrites(), administration())
+                    reads(), stackWrites(), objectWrites(), images(), administration())
             .flatMap(List::stream)
             .collect(Collectors.toUnmodifiableMap(rule -> rule.method().getFullMethodName(), rule -> rule));
 
@@ -152,6 +154,26 @@ final class CallRules {
                 deploy(
                         ControlGrpc.getRemoveConfigsMethod(),
                         (request, state) -> configs(state, request.getNamesOrIdsList())));
+    }
+
+    private static List<CallRule<?>> images() {
+        return List.of(
+                view(ImagesGrpc.getListImagesMethod()),
+                deploy(ImagesGrpc.getFindBlobsMethod(), (request, _) -> Stream.of(request.getStack())),
+                deploy(
+                        ImagesGrpc.getUploadBlobMethod(),
+                        (part, _) -> part.hasStart() ? Stream.of(part.getStart().getStack()) : Stream.empty()),
+                imageWrite(ImagesGrpc.getCommitImageMethod(), request -> request.getStack()),
+                imageWrite(ImagesGrpc.getRemoveImageMethod(), request -> request.getStack()));
+    }
+
+    /** A shared image changes what a name means in every stack. */
+    private static <Q> CallRule<Q> imageWrite(MethodDescriptor<Q, ?> method, Function<Q, String> stack) {
+        return new CallRule<>(
+                method,
+                Grant.Role.DEPLOY,
+                request -> stack.apply(request).isEmpty() ? Grant.Role.ADMIN : Grant.Role.DEPLOY,
+                (request, _) -> Stream.of(stack.apply(request)));
     }
 
     private static List<CallRule<?>> administration() {

@@ -9,6 +9,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.image.BlobStore;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.wire.proto.BlobMessage;
 import io.stackctl.wire.proto.CommitImageReply;
 import io.stackctl.wire.proto.CommitImageRequest;
@@ -81,7 +82,7 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
 
     @Override
     public void listImages(ListImagesRequest request, StreamObserver<ListImagesReply> observer) {
-        Replies.answer(observer, () -> ImageListing.of(state(), survey));
+        Replies.answer(observer, () -> ImageListing.of(Principal.current().visible(state()), survey));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.stackctl.node.control.loop;
 
-import io.stackctl.plan.ImageCatalog;
 import io.stackctl.cluster.Answered;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
@@ -11,6 +10,7 @@ import io.stackctl.node.control.containment.AffectedWorkloads;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.Quarantines;
 import io.stackctl.node.trust.AuditLog;
+import io.stackctl.plan.ImageCatalog;
 import io.stackctl.view.StackPhase;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +52,8 @@ final class RequestPlanner {
                 ChangeScope.refusal(ask.principal(), turn.draft(), changes)
                         .or(() -> PolicyRefusals.ofChanges(ask.principal().grant(), turn.draft(), changes))
                         .or(() -> budget.refusal(turn.draft(), changes))
-.or(() -> ImageCatalog.refusal(turn.draft(), changes).map(why -> Refusal.of(Refusal.Kind.INVALID, why)))
+                        .or(() -> ImageCatalog.refusal(turn.draft(), changes)
+                                .map(why -> Refusal.of(Refusal.Kind.INVALID, why)))
                         .ifPresentOrElse(refusal -> refuse(ask, refusal), () -> accept(ask, turn, changes, reply));
         }
     }

@@ -1,4 +1,4 @@
-package io.stackctl.cli.progress;
+package io.stackctl.cli.transfer;
 
 import io.stackctl.cli.command.CommandContext;
 import io.stackctl.cli.listing.Sizes;
