@@ -6,11 +6,10 @@ import java.util.regex.Pattern;
 
 /**
  * How a spec names an image that the managers store: {@code stackctl.internal/REPOSITORY:TAG@sha256:ID}. It is a valid
- * pinned image reference, so older clients display it correctly.
- *
- * @param id the hexadecimal digest of the image's config; for several platforms, the digest of their sorted config digests
+ * pinned image reference, so older clients display it correctly. The ID is the digest of the image's config; for several
+ * platforms, it is the digest of their sorted config digests.
  */
-public record StoredReference(String repository, String tag, String id) {
+public final class StoredReference {
     /** The top-level domain is reserved for private use, so no public registry has this name. */
     public static final String PREFIX = "stackctl.internal/";
 
@@ -20,6 +19,16 @@ public record StoredReference(String repository, String tag, String id) {
     private static final String PART = "[a-z0-9]++(?:(?:\\.|__?+|-++)[a-z0-9]++)*+";
     private static final String NAME = "(" + PART + "(?:/" + PART + ")*+):(\\w[\\w.-]{0,127})";
     private static final Pattern REFERENCE = Pattern.compile(Pattern.quote(PREFIX) + NAME + "@sha256:([0-9a-f]{64})");
+
+    private final String repository;
+    private final String tag;
+    private final String id;
+
+    private StoredReference(String repository, String tag, String id) {
+        this.repository = repository;
+        this.tag = tag;
+        this.id = id;
+    }
 
     /** Returns empty for any other image. */
     public static Optional<StoredReference> parse(String image) {

@@ -139,7 +139,9 @@ public final class BlobStore {
         try (var file = FileChannel.open(file(digest))) {
             var input = Channels.newInputStream(file.position(offset));
             var buffer = new byte[BlobChunks.BYTES];
-            for (int length; (length = input.readNBytes(buffer, 0, buffer.length)) > 0; ) {
+            for (int length = input.readNBytes(buffer, 0, buffer.length);
+                    length > 0;
+                    length = input.readNBytes(buffer, 0, buffer.length)) {
                 hash.update(buffer, 0, length);
                 if (!sink.accept(buffer, length)) {
                     return false;

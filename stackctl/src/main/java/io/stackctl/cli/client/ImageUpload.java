@@ -123,7 +123,9 @@ final class ImageUpload {
                 length = content.readNBytes(buffer, 0, (int) Math.min(left, buffer.length));
             }
             var chunks = new BlobChunks(image.compress());
-            for (int length; open && (length = content.readNBytes(buffer, 0, buffer.length)) > 0; ) {
+            for (int length = content.readNBytes(buffer, 0, buffer.length);
+                    open && length > 0;
+                    length = content.readNBytes(buffer, 0, buffer.length)) {
                 var chunk = chunks.next(buffer, length);
                 open = call.write(UploadBlobPart.newBuilder().setChunk(chunk).build(), stall, TimeUnit.NANOSECONDS);
                 bytes += chunk.getData().size();

@@ -112,7 +112,9 @@ final class LocalImage implements Closeable {
     private long copy(InputStream output, FileChannel file) throws IOException {
         var buffer = new byte[BlobChunks.BYTES];
         long size = 0;
-        for (int length; (length = output.readNBytes(buffer, 0, buffer.length)) > 0; ) {
+        for (int length = output.readNBytes(buffer, 0, buffer.length);
+                length > 0;
+                length = output.readNBytes(buffer, 0, buffer.length)) {
             try {
                 for (var bytes = ByteBuffer.wrap(buffer, 0, length); bytes.hasRemaining(); ) {
                     size += file.write(bytes);

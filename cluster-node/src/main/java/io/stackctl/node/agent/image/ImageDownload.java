@@ -65,7 +65,9 @@ final class ImageDownload {
                                     .setOffset(offset))
                             .build());
             try {
-                for (BlobChunk chunk; (chunk = call.read(silence, TimeUnit.NANOSECONDS)) != null; ) {
+                for (BlobChunk chunk = call.read(silence, TimeUnit.NANOSECONDS);
+                        chunk != null;
+                        chunk = call.read(silence, TimeUnit.NANOSECONDS)) {
                     var bytes = BlobChunks.bytes(chunk);
                     offset += bytes.length;
                     if (offset > blob.size()) {

@@ -94,7 +94,9 @@ public final class DockerImages implements EngineImages {
         var body = new ByteArrayOutputStream();
         try {
             stream.requireAgreement();
-            for (byte[] bytes; (bytes = stream.read(EngineLimits.ERROR_BYTES - body.size())).length > 0; ) {
+            for (byte[] bytes = stream.read(EngineLimits.ERROR_BYTES - body.size());
+                    bytes.length > 0;
+                    bytes = stream.read(EngineLimits.ERROR_BYTES - body.size())) {
                 body.writeBytes(bytes);
             }
         } catch (IOException failure) {
