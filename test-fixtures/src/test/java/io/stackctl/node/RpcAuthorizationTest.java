@@ -379,8 +379,17 @@ class RpcAuthorizationTest {
             case WORKER, DEMOTED ->
                 switch (service) {
                     case JOINING, TOKENS, RENEWALS, AGENTS, IMAGE_SOURCE -> Answer.LET_IN;
-                    case CONTROL, OPERATIONS, PROBES, COMMANDS, VOLUMES, IMAGES, EVENTS, TRUST_RULES, DAEMON, IMAGE_REPLICAS, RAFT ->
-                        Answer.NOT_A_MANAGER;
+                    case CONTROL,
+                            OPERATIONS,
+                            PROBES,
+                            COMMANDS,
+                            VOLUMES,
+                            IMAGES,
+                            EVENTS,
+                            TRUST_RULES,
+                            DAEMON,
+                            IMAGE_REPLICAS,
+                            RAFT -> Answer.NOT_A_MANAGER;
                 };
             case REMOVED ->
                 switch (service) {
@@ -392,7 +401,8 @@ class RpcAuthorizationTest {
                             PROBES,
                             COMMANDS,
                             VOLUMES,
-                            IMAGES, EVENTS,
+                            IMAGES,
+                            EVENTS,
                             TRUST_RULES,
                             DAEMON -> Answer.WAS_REMOVED;
                     case JOINING, TOKENS -> Answer.LET_IN;
