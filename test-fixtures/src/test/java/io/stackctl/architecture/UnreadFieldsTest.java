@@ -24,6 +24,7 @@ class UnreadFieldsTest {
     private static final List<String> CARRIERS = List.of(
             "io.stackctl.spec",
             "io.stackctl.inspect",
+            "io.stackctl.policy",
             "io.stackctl.wire",
             "io.stackctl.convert",
             "io.stackctl.node.engineapi",

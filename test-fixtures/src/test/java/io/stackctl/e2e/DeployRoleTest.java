@@ -7,6 +7,8 @@ import io.stackctl.fixtures.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +59,20 @@ class DeployRoleTest {
               lan:
                 driver_opts:
                   com.docker.network.bridge.name: docker0
+            """;
+
+    private static final String ORDINARY = """
+            services:
+              web:
+                image: nginx:1
+                ports: ["80"]
+                volumes: ["./site:/site:ro", "./data:/data", "cache:/cache"]
+                secrets: [key]
+            volumes:
+              cache:
+            secrets:
+              key:
+                file: site/index.html
             """;
 
     @TempDir
@@ -159,6 +175,13 @@ class DeployRoleTest {
                             "type=bind,source=/,target=/host",
                             "nginx:1"),
                     "bind=/");
+
+            var ordinary = new ArrayList<>(List.of(deploy(ORDINARY, "shop2")));
+            ordinary.add(1, "--project");
+            Files.writeString(Files.createDirectory(root.resolve("site")).resolve("index.html"), "hello");
+            assertThat(CliRun.with(ci, ordinary.toArray(String[]::new)).all()).startsWith("exit code 0");
+            manager.good(deploy(PLAIN + "    privileged: true\n", "shop"));
+            assertThat(CliRun.with(ci, "rm", "-d", "shop", "shop2").all()).startsWith("exit code 0");
         }
     }
 }
