@@ -94,8 +94,7 @@ class DockerCliTest {
         docker("service", "update", "--detach", "--image", "shop/web:2", "--env-add", "MORE=1", "shop_web");
         docker("service", "scale", "--detach", "shop_web=3");
         awaitServices("shop_cache 1/1, shop_web 3/3");
-        assertThat(docker("service", "inspect", "--format", "{{.Spec.TaskTemplate.ContainerSpec.Env}}", "shop_web"))
-                .isEqualTo("[MODE=test MORE=1]");
+        assertThat(environment("shop_web")).containsExactlyInAnyOrder("MODE=test", "MORE=1");
         assertThat(docker("secret", "ls", "--format", "{{.Name}}")).isEqualTo("shop_key");
 
         docker("stack", "rm", "shop");
@@ -189,8 +188,13 @@ class DockerCliTest {
         assertThat(late.status()).isEqualTo(500);
         assertThat(late.body().path("message").asString(""))
                 .isEqualTo("rpc error: code = Unknown desc = update out of sequence");
-        assertThat(docker("service", "inspect", "--format", "{{.Spec.TaskTemplate.ContainerSpec.Env}}", "web"))
-                .isEqualTo("[A=1 B=2 C=3]");
+        assertThat(environment("web")).containsExactlyInAnyOrder("A=1", "B=2", "C=3");
+    }
+
+    /** Inspect returns the order that was sent, and Docker's CLI sends a random one after {@code --env-add}. */
+    private List<String> environment(String service) {
+        var format = "{{join .Spec.TaskTemplate.ContainerSpec.Env \"\\n\"}}";
+        return docker("service", "inspect", "--format", format, service).lines().toList();
     }
 
     @Test
