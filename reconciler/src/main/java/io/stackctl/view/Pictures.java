@@ -107,6 +107,7 @@ public record Pictures(
         var tasks = new TreeSet<TaskKey>();
         var moved = new TreeSet<NodeId>();
         var networks = new TreeSet<NetworkId>();
+        var deleted = new TreeSet<AssignedFile.ContentKey>();
         for (var change : changes) {
             switch (change) {
                 case Change.PutTask(var task) -> tasks.add(task.key());
@@ -117,6 +118,10 @@ public record Pictures(
                 case Change.RemoveNetwork(var id) -> networks.add(id);
                 case Change.PutNode(var node) -> moved.add(node.id());
                 case Change.RemoveNode(var id) -> moved.add(id);
+                case Change.RemoveSecret(var id) ->
+                    deleted.add(new AssignedFile.ContentKey(AssignedFile.Kind.SECRET, id.value()));
+                case Change.RemoveConfig(var id) ->
+                    deleted.add(new AssignedFile.ContentKey(AssignedFile.Kind.CONFIG, id.value()));
                 case Change.PutSettings _,
                         Change.PutTrust _,
                         Change.PutStack _,
@@ -124,9 +129,7 @@ public record Pictures(
                         Change.PutSpec _,
                         Change.RemoveSpec _,
                         Change.PutSecret _,
-                        Change.RemoveSecret _,
                         Change.PutConfig _,
-                        Change.RemoveConfig _,
                         Change.PutLogins _,
                         Change.RemoveLogins _,
                         Change.PutAnswer _,
@@ -141,6 +144,7 @@ public record Pictures(
             }
         }
         networks.forEach(id -> services.addAll(renamed(after, id)));
+        tasks.addAll(mounting(deleted));
         var bridged = NodeBridges.changed(state, after, networks, moved);
         var joined = new TreeSet<NetworkId>();
         var attached = attached(withoutBridges(bridged), after, moved, joined);
@@ -171,6 +175,18 @@ public record Pictures(
                         withBridges(endpoints(guard, attached, after, tasks), after, bridged),
                         moved.isEmpty() ? common.nodes() : TransitNodes.of(after),
                         addresses(guard, after, services));
+    }
+
+    /** Tasks that have ended stay assigned, and may outlive their secrets and configs. */
+    private List<TaskKey> mounting(Collection<AssignedFile.ContentKey> contents) {
+        return contents.isEmpty()
+                ? List.of()
+                : byNode.values()
+                        .flatMap(Table::values)
+                        .filter(task ->
+                                task.files().stream().map(AssignedFile::content).anyMatch(contents::contains))
+                        .map(TaskAssignment::key)
+                        .toList();
     }
 
     private Pictures withZones(Zones zones) {

@@ -58,10 +58,6 @@ final class OperatorScenario {
     /** Throws a {@link Violation} if an invariant fails. */
     static World run(long seed, List<OperatorCommand> script, Coverage coverage) {
         var scenario = new OperatorScenario(seed, coverage);
-        if (script.stream().anyMatch(OperatorCommand.RemoveObject.class::isInstance)) {
-            // An ended task's assignment keeps naming a config that was removed since, which no agent reads any more.
-            scenario.world.invariants.removeIf(DesiredStateConsistent.class::isInstance);
-        }
         scenario.begin(1 + scenario.world.random.nextInt(3));
         script.forEach(scenario.operator::run);
         scenario.finish();
