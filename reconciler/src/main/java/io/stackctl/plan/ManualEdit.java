@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.StackRevision;
+import io.stackctl.release.JoinedChange;
 import io.stackctl.release.Release;
 import io.stackctl.release.ReleaseOperation;
 import io.stackctl.release.Scaling;
@@ -107,7 +108,7 @@ final class ManualEdit {
                 open.number() + 1,
                 context.now(),
                 context.author(),
-                "service " + command + " " + live.name() + " during revision " + open.number(),
+                JoinedChange.message(command, live, open),
                 Optional.empty(),
                 Optional.empty(),
                 services,

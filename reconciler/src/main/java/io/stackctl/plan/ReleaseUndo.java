@@ -148,25 +148,26 @@ public final class ReleaseUndo {
         return Release.failure(live).filter(_ -> !requested).map(Progress.Paused::why);
     }
 
-    private record Cause(Instant at, String text) {}
+    private record Cause(boolean paused, Instant at, String text) {}
 
-    /** The reason of the service that failed last. In state stored by b0a0f09, that service is already rolling back. */
+    /** The reason of the service that failed last. That service is paused, except in state stored by b0a0f09, where it is already rolling back. */
     private static Optional<String> cause(Release release) {
         return release.revision().services().entrySet().stream()
                 .flatMap(entry -> release
                         .service(entry.getValue().service())
                         .flatMap(service -> cause("service " + entry.getKey() + ": ", service.progress()))
                         .stream())
-                .max(Comparator.comparing(Cause::at))
+                .max(Comparator.comparing(Cause::paused).thenComparing(Cause::at))
                 .map(Cause::text);
     }
 
     private static Optional<Cause> cause(String prefix, Progress progress) {
         return switch (progress) {
             case Progress.Paused paused ->
-                Optional.of(new Cause(paused.at(), prefix + paused.why())).filter(_ -> !paused.asked());
-            case Progress.Rolling rolling -> rolling.why().map(why -> new Cause(rolling.startedAt(), prefix + why));
-            case Progress.RolledBack(var why, var at) -> Optional.of(new Cause(at, prefix + why));
+                Optional.of(new Cause(true, paused.at(), prefix + paused.why())).filter(_ -> !paused.asked());
+            case Progress.Rolling rolling ->
+                rolling.why().map(why -> new Cause(false, rolling.startedAt(), prefix + why));
+            case Progress.RolledBack(var why, var at) -> Optional.of(new Cause(false, at, prefix + why));
             case Progress.Settled _ -> Optional.empty();
         };
     }

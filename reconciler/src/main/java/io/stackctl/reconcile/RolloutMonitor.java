@@ -3,6 +3,7 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
 import io.stackctl.release.Release;
 import io.stackctl.spec.Restart;
@@ -39,7 +40,15 @@ final class RolloutMonitor {
      */
     static Optional<Release> undoable(Draft draft, Service service) {
         return Release.of(draft.state(), service)
-                .filter(release -> release.fallback().isPresent() && release.drives(service));
+                .filter(release ->
+                        release.fallback().isPresent() && (release.drives(service) || failedWith(release, service)));
+    }
+
+    /** Another service failed the release in this tick. The undo covers this service too, so it must not roll back on its own. */
+    private static boolean failedWith(Release release, Service service) {
+        return release.revision().result() == StackRevision.Result.FAILED
+                && release.key(service.id()).isPresent()
+                && release.changes(service.id());
     }
 
     /** Whether the rollout created this task. */

@@ -149,7 +149,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
     }
 
     /**
-     * Whether the fallback's service was removed early, because a later revision gave its published port to another service. Undoing the release
+     * Whether the fallback's service was removed early, because a later deploy gave its published port to another service. Undoing the release
      * recreates such a service, but not one that an operator removed.
      */
     public boolean displaced(SpecKey key) {
@@ -178,7 +178,8 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 ports.addAll(same.get().ports());
             } else if (gap
                     ? !(ports.isEmpty() && taken.isEmpty())
-                    : taken.stream().anyMatch(port -> ports.stream().anyMatch(port::overlaps))) {
+                    : !JoinedChange.made(next)
+                            && taken.stream().anyMatch(port -> ports.stream().anyMatch(port::overlaps))) {
                 return true;
             }
             before = next;

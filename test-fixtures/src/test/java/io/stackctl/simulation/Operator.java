@@ -86,11 +86,7 @@ final class Operator {
                 with(stack, service, live -> runOnce(live, behaviour));
             case OperatorCommand.RemoveStack(var stack, var viaDocker) -> done(() -> remove(stack, viaDocker));
             case OperatorCommand.CreateObject(var kind, var name) -> create(kind, name);
-            case OperatorCommand.RemoveObject(var kind, var name) ->
-                handlers.remove(
-                        kind == ObjectKind.NETWORK
-                                ? new NetworkRequests.Remove(handlers.id(), List.of(name))
-                                : new ContentRequests.Remove(handlers.id(), kind, List.of(name)));
+            case OperatorCommand.RemoveObject(var kind, var name) -> remove(kind, name);
             case OperatorCommand.Drain(int node, var drain) -> drain(node, drain);
             case OperatorCommand.Rebalance _ ->
                 handlers.ask(new RebalanceServices(handlers.id(), List.of(), false))
@@ -113,6 +109,17 @@ final class Operator {
     private static boolean done(Runnable action) {
         action.run();
         return true;
+    }
+
+    private boolean remove(ObjectKind kind, String name) {
+        boolean removed = handlers.remove(
+                kind == ObjectKind.NETWORK
+                        ? new NetworkRequests.Remove(handlers.id(), List.of(name))
+                        : new ContentRequests.Remove(handlers.id(), kind, List.of(name)));
+        if (removed) {
+            models.values().forEach(StackModel::objectRemoved);
+        }
+        return removed;
     }
 
     private StackModel model(String stack) {

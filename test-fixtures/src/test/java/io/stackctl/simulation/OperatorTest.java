@@ -49,6 +49,29 @@ class OperatorTest {
         }
     }
 
+    /** With this seed, the requested rollback of one service ends in the tick in which another service fails. */
+    @Test
+    void aRequestedRollbackIsNotNamedAsTheCauseOfAFailure() {
+        var web = "web registry.test/%s replicas=1 port=8002 rolls-back";
+        var first = ReleaseSteps.file("a", "db good:2 replicas=1", web.formatted("good:1"));
+        var second = ReleaseSteps.file("a", "db good:2 replicas=1", web.formatted("broken:3"));
+        var third = ReleaseSteps.file("a", "db good:4 replicas=1", web.formatted("broken:3"));
+
+        var world = OperatorScenario.run(
+                856_104,
+                List.of(
+                        ReleaseSteps.deploy(first, 0),
+                        new OperatorCommand.Wait(25_000),
+                        ReleaseSteps.deploy(second, 0),
+                        new OperatorCommand.Wait(1175),
+                        ReleaseSteps.deploy(third, 1),
+                        new OperatorCommand.Wait(1146),
+                        new OperatorCommand.Rollback("a", 2)),
+                new Coverage());
+
+        assertThat(world.coverage.counted()).containsKey("exit RolledBack");
+    }
+
     @Test
     void theSameSeedGivesTheSameOutcomes() {
         for (long seed = 0; seed < 40; seed++) {

@@ -49,6 +49,7 @@ final class ReleaseSteps {
             case "node" -> service.node = option[1];
             case "start-first" -> service.startFirst = true;
             case "reserves" -> service.reserves = true;
+            case "rolls-back" -> service.rollsBack = true;
             default -> service.kind = ServiceFile.Kind.valueOf(option[0]);
         }
     }

@@ -55,6 +55,9 @@ final class StackModel implements Invariant {
     private boolean nearEnd;
     private boolean removedAny;
 
+    /** An object was removed while no release counted on a rollback, so the last good release may lack it. */
+    private boolean mayLackObject;
+
     StackModel(World world, String stack) {
         this.world = world;
         this.stack = stack;
@@ -200,6 +203,10 @@ final class StackModel implements Invariant {
         }
     }
 
+    void objectRemoved() {
+        mayLackObject |= wait.filter(this::promisesRollback).isEmpty();
+    }
+
     /** The stack was removed. */
     void forget() {
         manual.overrideAll();
@@ -295,6 +302,7 @@ final class StackModel implements Invariant {
                 .result();
         Violation.unless(result == StackRevision.Result.SETTLED, "exit code 0, but the revision is %s", result);
         converged = revision;
+        mayLackObject = false;
     }
 
     private void fileRuns(StackFile file) {
@@ -338,12 +346,10 @@ final class StackModel implements Invariant {
         Violation.unless(
                 removedAny || !manual.everChanged.isEmpty() || !why.contains("before the release finished"),
                 "exit code 4, but nothing failed");
-        boolean promised = converged > 0
-                && waiting.deploy()
-                        .flatMap(OperatorCommand.Deploy::onFailure)
-                        .equals(Optional.of(StackRevision.OnFailure.ROLLBACK))
-                && waiting.expected().changed();
-        if (!promised || why.contains("while rolling back") || why.contains("rollback paused")) {
+        if (!promisesRollback(waiting)
+                || (mayLackObject && why.contains("which no longer exists"))
+                || why.contains("while rolling back")
+                || why.contains("rollback paused")) {
             return;
         }
         var good = Objects.requireNonNull(files.get(converged)).byFullName();
@@ -360,5 +366,13 @@ final class StackModel implements Invariant {
                     name,
                     why);
         });
+    }
+
+    private boolean promisesRollback(Wait waiting) {
+        return converged > 0
+                && waiting.deploy()
+                        .flatMap(OperatorCommand.Deploy::onFailure)
+                        .equals(Optional.of(StackRevision.OnFailure.ROLLBACK))
+                && waiting.expected().changed();
     }
 }
