@@ -15,13 +15,13 @@ for (let round = 0; round <= rounds; round++) {
   if (round > 0) console.log(`picture ${await shown.jsonValue()}`);
 }
 
-const ports = () => page.locator('#services li', { hasText: /^app0/ }).first().textContent();
+// Each change publishes one more port.
+const ports = page.locator('.services tr', { has: page.getByRole('link', { name: 'app0', exact: true }) }).locator('.ports');
+const cell = await ports.elementHandle();
 for (let round = 0; round <= rounds; round++) {
-  const before = await ports();
+  const before = await cell.textContent();
   console.log('change');
-  await page.waitForFunction(text => {
-    return [...document.querySelectorAll('#services li')].find(item => item.textContent.startsWith('app0')).textContent !== text;
-  }, before);
+  await page.waitForFunction(([element, text]) => element.textContent !== text, [cell, before]);
   // The first change warms up the command.
   console.log(`${round > 0 ? 'seen' : 'warm'} ${Date.now()}`);
 }

@@ -1,64 +1,285 @@
-// Clicks through the dashboard. Each line on stdout asks the calling test to change something in the cluster.
+// Uses the dashboard as an operator does: dashboard.mjs URL SCENARIO. DashboardPageTest prepares the cluster for each scenario.
+// Screenshots of every view are written to $PICTURES.
 import assert from 'node:assert/strict';
+import { createInterface } from 'node:readline';
 import { chromium } from 'playwright-core';
 
-const [address] = process.argv.slice(2);
+const DESKTOP = { width: 1200, height: 800 };
+const PHONE = { width: 360, height: 740 };
+
+const [address, scenario] = process.argv.slice(2);
+const replies = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM });
-const page = await browser.newPage({ viewport: { width: 1200, height: 800 } });
-const mistakes = [];
-page.on('pageerror', error => mistakes.push(String(error)));
-page.on('console', message => { if (message.type() === 'error') mistakes.push(message.text()); });
-const picture = name => page.screenshot({ path: `${process.env.PICTURES}/${name}.png` });
+const page = await browser.newPage({ viewport: DESKTOP });
+page.setDefaultTimeout(60_000);
 
-await page.goto(address);
-const service = page.locator('#services button', { hasText: 'demo_web' });
-await service.getByText('2/2').waitFor();
-const tiles = page.locator('.task.running');
-await tiles.nth(1).waitFor();
-await picture('cluster');
+// Failed requests are expected wherever a scenario provokes them; the page's reaction is asserted there.
+const errors = [];
+page.on('pageerror', error => errors.push(String(error.stack)));
+page.on('console', message => {
+  if (message.type() === 'error' && !message.text().startsWith('Failed to load resource')) errors.push(message.text());
+});
 
-// By keyboard: into the first column, and on to the next task.
-await tiles.first().focus();
-await page.keyboard.press('ArrowDown');
-assert.equal(await page.evaluate(() => document.activeElement.textContent), await tiles.nth(1).textContent());
-await page.keyboard.press('Enter');
-console.log('write a log');
-const log = page.locator('#log');
-await log.getByText('<img src=x onerror=alert(1)> is text').waitFor();
-assert.equal(await log.locator('img').count(), 0);
-await page.keyboard.press('Escape');
+/** Asks the calling test to change the cluster, and waits until it has. */
+async function ask(request) {
+  console.log(request);
+  assert.equal((await replies.next()).value, 'done');
+}
 
-// A failed release is displayed and then rolled back.
-console.log('release what fails');
-await service.getByText('paused').waitFor();
-await picture('failed');
-await service.click();
-await page.locator('#details').getByText('missing:1').first().waitFor();
-await page.getByRole('button', { name: 'Roll back' }).click();
-const question = page.locator('#question');
-await question.getByText('demo_web').waitFor();
-await question.getByRole('button', { name: 'Cancel' }).click();
-await service.getByText('paused').waitFor();
-await page.getByRole('button', { name: 'Roll back' }).click();
-await question.getByRole('button', { name: 'Roll back' }).click();
-await page.locator('#answer', { hasText: 'accepted' }).waitFor();
-await page.keyboard.press('Escape');
-await service.getByText('app:2').waitFor();
-await service.getByText('2/2').waitFor();
-await page.waitForFunction(() => !document.querySelector('#services .rollout').textContent);
+const region = name => page.getByRole('region', { name, exact: true });
+const link = (name, within = page) => within.getByRole('link', { name, exact: true }).first();
+const button = (name, within = page) => within.getByRole('button', { name, exact: true });
+const problem = name => page.locator(`.problem[aria-label="${name}"]`);
+const row = (stack, service) => region(stack).locator('tr', { has: page.getByRole('link', { name: service, exact: true }) });
+const see = (text, within = page) => within.getByText(text).first().waitFor();
+const heading = name => page.getByRole('heading', { level: 1, name }).waitFor();
+const dialog = page.getByRole('dialog');
 
-// The history of the stack.
-await page.locator('#stack').selectOption('demo');
-await page.getByRole('button', { name: 'History' }).click();
-await page.locator('#revisions').getByText('app:1 -> app:2').waitFor();
-await picture('history');
-await page.keyboard.press('Escape');
+async function confirm(label, notice) {
+  await button(label, dialog).click();
+  await see(notice, page.locator('.notices'));
+}
 
-// On a phone nothing is wider than the screen.
-await page.setViewportSize({ width: 360, height: 700 });
-assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth));
-await page.emulateMedia({ colorScheme: 'dark' });
-await picture('phone');
+/** Photographs the view in light, dark and at phone width, where nothing may be wider than the screen. */
+async function photograph(name) {
+  const shoot = variant => page.screenshot({ path: `${process.env.PICTURES}/${name}-${variant}.png`, fullPage: true });
+  await shoot('light');
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await shoot('dark');
+  await page.emulateMedia({ colorScheme: 'light' });
+  await page.setViewportSize(PHONE);
+  await shoot('phone');
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), `${name} fits a phone`);
+  await page.setViewportSize(DESKTOP);
+}
 
-assert.deepEqual(mistakes, []);
-await browser.close();
+async function reachATaskByKeyboard() {
+  const tiles = page.locator('.task.running');
+  await tiles.nth(1).waitFor();
+  await tiles.first().focus();
+  await page.keyboard.press('ArrowDown');
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), 'demo_web.2');
+  await page.keyboard.press('Enter');
+  await heading('demo_web.2');
+  await ask('write a log');
+  await see('<img src=x onerror=alert(1)> is text', region('Logs'));
+  assert.equal(await page.locator('main img').count(), 0);
+}
+
+async function readLogs() {
+  await page.goto(`${address}#/services/demo_web/logs`);
+  const logs = region('Logs');
+  await see('Following · 2 lines', logs);
+  assert.deepEqual((await logs.locator('.source').allTextContents()).sort(), ['demo_web.1 fake', 'demo_web.2 fake']);
+
+  await button('Pause').click();
+  await ask('write an error');
+  await see('Paused, 2 new lines', logs);
+  assert.equal(await logs.locator('.line').count(), 2);
+  await button('Resume').click();
+  await see('Following · 4 lines', logs);
+  const colors = await logs.locator('.text').evaluateAll(texts => texts.map(text => getComputedStyle(text).color));
+  assert.equal(new Set(colors).size, 1, 'standard error has the color of standard output');
+  assert.equal(await logs.getByTitle('Standard error').count(), 2);
+
+  await logs.getByRole('searchbox').fill('REFUSED (');
+  await see('2 of 4 lines', logs);
+  assert.deepEqual(await logs.locator('mark').allTextContents(), ['refused (', 'refused (']);
+  await photograph('logs');
+  await logs.getByRole('combobox').selectOption({ label: 'demo_web.2' });
+  await see('1 of 2 lines', logs);
+  assert.deepEqual(await logs.locator('.source').allTextContents(), ['demo_web.2 fake']);
+}
+
+async function rollBackAService() {
+  await link('Overview').click();
+  await ask('release what fails');
+  const card = problem('demo_web');
+  await see('update failed', card);
+  await see('missing:1', card.locator('.reason'));
+  await button('Roll back', card).click();
+  await see('demo_web', dialog);
+  await button('Cancel', dialog).click();
+  await dialog.waitFor({ state: 'detached' });
+  await see('update failed', card);
+  await button('Roll back', card).click();
+  await confirm('Roll back', 'Rolling back demo_web');
+  await heading('Everything is healthy');
+  await see('app:2', row('demo', 'web'));
+  await see('2/2', row('demo', 'web'));
+  await ask('check the service');
+}
+
+async function scaleAService() {
+  await link('web', region('demo')).click();
+  await button('Scale').click();
+  const replicas = dialog.getByLabel('Replicas');
+  for (const invalid of ['', '-1', '1.5', 'many']) {
+    await replicas.fill(invalid);
+    await replicas.press('Enter');
+    await see('Enter a whole number', dialog);
+  }
+  await photograph('invalid');
+  await replicas.fill('3');
+  await replicas.press('Enter');
+  await see('Scaling demo_web to 3 replicas');
+  await see('3/3', page.locator('.heading'));
+  assert.equal(await region('Tasks').locator('.tag').count(), 0, 'scaling makes no task old');
+}
+
+async function serviceScenario() {
+  await heading('Everything is healthy');
+  await see('2/2', row('demo', 'web'));
+  await reachATaskByKeyboard();
+  await readLogs();
+  await rollBackAService();
+  await scaleAService();
+
+  await page.goto(`${address}#/stacks/demo/revisions`);
+  await see('app:1 -> app:2', region('Revisions'));
+
+  // The stack disappears while the dialog is open, so the action fails.
+  await button('Roll back to 1').click();
+  await ask('remove the stack');
+  await button('Roll back', dialog).click();
+  await see('demo', dialog.getByRole('alert'));
+  await photograph('refused');
+  await page.keyboard.press('Escape');
+  await heading('No stack named demo');
+
+  await link('Go to the overview').click();
+  await see('No services yet');
+  await photograph('empty');
+  await ask('stop the server');
+  await see('Disconnected. This is the state at', page.getByRole('alert'));
+  await photograph('disconnected');
+}
+
+async function checkOverview() {
+  await heading('2 services need attention');
+  const card = problem('shop_api');
+  await see('fatal: PAYMENT_URL is not set', card);
+  assert.match(await card.locator('.version.new').textContent(), /shop\/api:2\.1\s*0 running/);
+  assert.match(await card.locator('.version.old').textContent(), /shop\/api:2\.0\s*3 running/);
+  await see('exit 1', card.locator('.reason'));
+  await see('no suitable node', problem('reports_render'));
+  await see('cannot be placed', row('reports', 'render'));
+  await see('1 of 1 completed', row('reports', 'migrate'));
+  await see('1 failed, 2 healthy, 1 idle', region('shop'));
+  assert.deepEqual(await page.locator('.stack h3').allTextContents(), ['reports', 'shop', 'demo']);
+  assert.equal(await row('shop', 'web').locator('a.port').getAttribute('href'), 'http://127.0.0.1:8080/');
+  // The fake engine reports 64 MiB for each task.
+  await see('128 MiB', row('shop', 'web'));
+  const names = await page.locator('.task').allTextContents();
+  assert.ok(names.includes('shop_web.1') && names.includes('demo_web.1'));
+  await photograph('overview');
+
+  await page.getByRole('searchbox').fill('postgres');
+  await row('shop', 'web').waitFor({ state: 'detached' });
+  assert.deepEqual(await page.locator('.services td.name').allTextContents(), ['backup', 'db']);
+  await page.getByRole('searchbox').fill('');
+}
+
+async function checkStack() {
+  await link('shop').click();
+  await page.reload();
+  await heading('shop');
+  await see('fake', region('Volumes').locator('tr', { hasText: 'shop_data' }));
+  await see('shop_default', region('Networks'));
+  await see('0 3 1 1 *', region('Schedules'));
+  await region('Usage').locator('polyline').first().waitFor({ state: 'attached' });
+  await photograph('stack');
+  await link('Revisions').click();
+  await see('shop/api:2.0 -> shop/api:2.1');
+  await photograph('revisions');
+  await link('Events').click();
+  await page.reload();
+  await see('Add the payment provider', region('Events'));
+  await photograph('events');
+}
+
+async function checkServiceTaskAndNode() {
+  await link('Summary').click();
+  await link('api', region('Services')).click();
+  await page.reload();
+  await see('256 MiB', region('Settings'));
+  await see('192 MiB', region('Usage'));
+  await see('fatal: PAYMENT_URL is not set');
+  await photograph('service');
+
+  await region('Ended tasks').getByRole('link').first().click();
+  await page.reload();
+  await see('shop/api:2.1', region('Details'));
+  await see('fatal: PAYMENT_URL is not set', region('Logs'));
+  await see('exit code 1', region('Events'));
+  await photograph('task');
+
+  await link('fake').click();
+  await page.reload();
+  await heading('fake');
+  await see('shop_data', region('Volumes'));
+  await see('MiB', region('Usage'));
+  await photograph('node');
+  await link('Nodes').click();
+  await see('MiB', region('Usage'));
+  await photograph('nodes');
+}
+
+/** The server responds with 502 and the manager's message when a certificate does not allow a call. */
+async function checkRefusedCalls() {
+  await page.route(/\/(volumes|usage)\?/, route => route.fulfill({ status: 502, body: 'permission denied\n' }));
+  await page.goto(`${address}#/stacks/shop`);
+  await see('Not available: permission denied', region('Volumes'));
+  await see('permission denied', region('Usage'));
+  await see('shop_default', region('Networks'));
+  await see('update failed', region('Services'));
+  await page.unrouteAll();
+}
+
+async function stackScenario() {
+  await checkOverview();
+  await checkStack();
+  await checkServiceTaskAndNode();
+  await checkRefusedCalls();
+
+  const card = problem('shop_api');
+  const settledOn = async image => {
+    await row('Services', 'api').filter({ hasText: image }).locator('.badge.ok').waitFor();
+    await card.waitFor({ state: 'detached' });
+  };
+  await button('Roll back', card).click();
+  await confirm('Roll back', 'Rolling back shop to revision 1');
+  await settledOn('shop/api:2.0');
+
+  await ask('release a canary');
+  await see('1 running', card.locator('.version.new'));
+  await button('Abort', card).click();
+  await confirm('Abort', 'Rolling back shop to revision 3');
+  await settledOn('shop/api:2.0');
+
+  await ask('release a canary');
+  await button('Promote', card).waitFor();
+  await photograph('canary');
+  await button('Promote', card).click();
+  await confirm('Promote', 'Promoting shop');
+  await settledOn('shop/api:2.2');
+
+  await ask('lose the node');
+  await link('stackctl').click();
+  await see('down', page.locator('.problem').first().and(problem('fake')));
+  await photograph('node-down');
+  await link('Nodes').click();
+  await see('No usage from fake', region('Usage'));
+}
+
+try {
+  await page.goto(address);
+  await { service: serviceScenario, stack: stackScenario }[scenario]();
+  assert.deepEqual(errors, []);
+} catch (failure) {
+  console.error(errors.join('\n'), await page.locator('body').innerText());
+  throw failure;
+} finally {
+  await browser.close();
+  process.stdin.destroy();
+}

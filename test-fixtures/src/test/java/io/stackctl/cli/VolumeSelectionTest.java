@@ -3,15 +3,11 @@ package io.stackctl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.node.agent.ProcessCluster;
-import io.stackctl.node.docker.EngineVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +20,7 @@ class VolumeSelectionTest {
     @TempDir
     private Path folder = Path.of("");
 
-    private final FakeVolumes volumes = new FakeVolumes();
+    private final FakeVolumes volumes = new FakeVolumes(() -> folder);
     private ProcessCluster cluster;
 
     @BeforeEach
@@ -122,42 +118,5 @@ class VolumeSelectionTest {
         var run = ProcessRun.of(cluster, line.split(" ", -1));
         assertThat(run.code()).as(run.err()).isNotZero();
         return run.err();
-    }
-
-    /** Volumes that share one directory, to which nothing is written. */
-    private final class FakeVolumes implements EngineVolumes {
-        private final Map<String, Volume> byName = new ConcurrentSkipListMap<>();
-
-        void create(String name, Map<String, String> labels) {
-            var _ = ensure(name, labels, Map.of());
-        }
-
-        @Override
-        public List<Volume> list() {
-            return List.copyOf(byName.values());
-        }
-
-        @Override
-        public Optional<Volume> find(String name) {
-            return Optional.ofNullable(byName.get(name));
-        }
-
-        @Override
-        public Volume ensure(String name, Map<String, String> labels, Map<String, String> options) {
-            return byName.computeIfAbsent(
-                    name,
-                    _ -> new Volume(
-                            name, "local", folder.toString(), "", new TreeMap<>(labels), new TreeMap<>(options)));
-        }
-
-        @Override
-        public List<User> users(String name) {
-            return List.of();
-        }
-
-        @Override
-        public void remove(String name) {
-            byName.remove(name);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent;
 
+import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -141,6 +142,11 @@ public final class ProcessCluster implements AutoCloseable {
     /** A new channel to the manager; the caller closes it. */
     public ManagedChannel channel() {
         return InProcessChannelBuilder.forName(name).build();
+    }
+
+    /** A new channel whose calls pass through the interceptor; the caller closes it. */
+    public ManagedChannel channel(ClientInterceptor interceptor) {
+        return InProcessChannelBuilder.forName(name).intercept(interceptor).build();
     }
 
     public ClusterState state() {

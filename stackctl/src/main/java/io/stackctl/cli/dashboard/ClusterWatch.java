@@ -2,19 +2,23 @@ package io.stackctl.cli.dashboard;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
+import io.stackctl.cli.client.Responses;
+import io.stackctl.cli.client.ServiceState;
 import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Stack;
 import io.stackctl.inspect.Fields;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Fetches the cluster's state whenever it changes, once for all open pages. It is idle while no page is open. */
+/** Fetches the cluster's state whenever it changes, once for all open pages. It is idle while nothing uses it. */
 final class ClusterWatch implements AutoCloseable {
     private final ClusterClient client;
     private final InstantSource clock;
@@ -22,6 +26,8 @@ final class ClusterWatch implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
     private int pages;
+    private volatile Responses.Tasks found = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
+    private List<Stack> stacks = List.of();
     private Picture latest = new Picture(0, "");
 
     /** A snapshot of the cluster. {@code number} increases with each snapshot. */
@@ -31,6 +37,11 @@ final class ClusterWatch implements AutoCloseable {
         this.client = client;
         this.clock = clock;
         this.thread = Thread.ofVirtual().name("watch").start(this::run);
+    }
+
+    /** The services of the latest snapshot. */
+    List<ServiceState> services() {
+        return found.services();
     }
 
     void opened() {
@@ -86,11 +97,11 @@ final class ClusterWatch implements AutoCloseable {
                     var next = news(known);
                     if (next.compareTo(known) > 0) {
                         asked = System.nanoTime();
-                        var leader = client.nodes().leader();
-                        publish(ClusterSnapshot.json(
-                                client.tasks(Optional.empty(), List.of()), leader, clock.instant()));
+                        fetch();
                         known = next;
                     }
+                    // Countdowns and the reachability of managers change without a new revision.
+                    publish(snapshot());
                 } catch (ClusterException failure) {
                     known = Revision.ZERO;
                     publish(problem(failure));
@@ -103,12 +114,41 @@ final class ClusterWatch implements AutoCloseable {
         }
     }
 
-    /** Waits for a new revision. Falls back to polling if the manager is too old to report changes. */
+    private void fetch() throws ClusterException, InterruptedException {
+        stacks = unlessRefused(client::stacks, List.<Responses.StackSummary>of()).stream()
+                .map(Responses.StackSummary::stack)
+                .toList();
+        found = client.tasks(Optional.empty(), List.of());
+    }
+
+    private String snapshot() throws ClusterException, InterruptedException {
+        var members = unlessRefused(client::nodes, new Responses.Nodes(List.of(), "", "", List.of(), List.of()));
+        return ClusterSnapshot.json(found, stacks, members, clock.instant());
+    }
+
+    private interface Query<T> {
+        T run() throws ClusterException, InterruptedException;
+    }
+
+    /** A certificate may forbid a call that only adds detail. The page then does without it. */
+    private static <T> T unlessRefused(Query<T> query, T fallback) throws ClusterException, InterruptedException {
+        try {
+            return query.run();
+        } catch (ClusterException failure) {
+            if (failure.reason() != ClusterException.Reason.REFUSED) {
+                throw failure;
+            }
+            return fallback;
+        }
+    }
+
+    /** Waits for a new revision. Falls back to polling if the manager is too old to report changes, or refuses to. */
     private Revision news(Revision known) throws ClusterException, InterruptedException {
         try {
             return client.revisions().await(known);
         } catch (ClusterException failure) {
-            if (failure.reason() != ClusterException.Reason.OTHER) {
+            if (failure.reason() != ClusterException.Reason.OTHER
+                    && failure.reason() != ClusterException.Reason.REFUSED) {
                 throw failure;
             }
             TimeUnit.NANOSECONDS.sleep(Limits.AGAIN.toNanos());

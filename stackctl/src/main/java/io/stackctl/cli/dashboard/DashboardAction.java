@@ -29,6 +29,9 @@ final class DashboardAction {
                         : Optional.empty();
             case "restart" -> Optional.of(List.of("service", "update", "--detach", "--force", name));
             case "rollback" -> Optional.of(List.of("service", "rollback", "--detach", name));
+            case "promote" -> Optional.of(List.of("promote", "--detach", name));
+            case "abort" -> Optional.of(List.of("abort", "--detach", "--lock-wait", "0", name));
+            case "resume" -> Optional.of(List.of("service", "resume", "--detach", name));
             case "restore" ->
                 NUMBER.test(number)
                         ? Optional.of(List.of("rollback", "--detach", "--lock-wait", "0", "--to", number, name))

@@ -4,8 +4,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
-import io.stackctl.cli.listing.RevisionRows;
-import io.stackctl.cli.stack.RevisionChanges;
 import io.stackctl.inspect.Fields;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
@@ -30,23 +28,19 @@ public final class DashboardServer implements AutoCloseable {
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
                     + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    /** The page's static files, by path. */
-    private static final Map<String, Asset> ASSETS = Map.of(
-            "", new Asset("page.html", "text/html; charset=utf-8"),
-            "page.js", new Asset("page.js", "text/javascript; charset=utf-8"),
-            "page.css", new Asset("page.css", "text/css; charset=utf-8"),
-            "icon.svg", new Asset("icon.svg", "image/svg+xml"));
+    private static final String TEXT = "text/plain; charset=utf-8";
 
     private final HttpServer server;
     private final RequestGuard guard;
-    private final ClusterClient client;
-    private final InstantSource clock;
+
     private final CommandLines commands;
     private final ClusterWatch watch;
+    private final DetailQueries details;
+    private final LogStream logs;
+    private final EventHistory events;
+    private final UsageHistory usage;
     private final Semaphore streams = new Semaphore(Limits.STREAMS);
     private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
-
-    private record Asset(String file, String type) {}
 
     /** Runs a stackctl command line on behalf of the user. */
     public interface CommandLines {
@@ -59,10 +53,13 @@ public final class DashboardServer implements AutoCloseable {
     private DashboardServer(HttpServer server, ClusterClient client, InstantSource clock, CommandLines commands) {
         this.server = server;
         this.guard = RequestGuard.at(server.getAddress().getPort());
-        this.client = client;
-        this.clock = clock;
+
         this.commands = commands;
         this.watch = new ClusterWatch(client, clock);
+        this.details = new DetailQueries(client, clock);
+        this.logs = new LogStream(client);
+        this.events = new EventHistory(client);
+        this.usage = new UsageHistory(client, clock, watch);
     }
 
     /**
@@ -97,39 +94,42 @@ public final class DashboardServer implements AutoCloseable {
             headers.set("Cache-Control", "no-store");
             var path = guard.path(call);
             if (path.isEmpty()) {
-                send(call, 404, "text/plain; charset=utf-8", "Open the URL that stackctl dashboard printed.\n");
+                send(call, 404, TEXT, "Open the URL that stackctl dashboard printed.\n");
                 return;
             }
-            route(call, path.get());
-        } catch (ClusterException failure) {
-            send(call, 502, "text/plain; charset=utf-8", failure.getMessage() + "\n");
+            try {
+                route(call, path.get());
+            } catch (ClusterException failure) {
+                send(call, 502, TEXT, failure.getMessage() + "\n");
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
     private void route(HttpExchange call, String path) throws IOException, ClusterException, InterruptedException {
-        var asset = Optional.ofNullable(ASSETS.get(path));
-        if (asset.isPresent()) {
-            send(call, 200, asset.get().type(), read(asset.get().file()));
+        var file = PageFiles.at(path);
+        if (file.isPresent()) {
+            send(call, 200, file.get().type(), file.get().text());
             return;
         }
         var asked = query(call);
+        var stack = asked.getOrDefault("stack", "");
+        var service = asked.getOrDefault("service", "");
+        var target = asked.getOrDefault("of", "");
         switch (path) {
             case "cluster" -> follow(call, this::cluster);
-            case "logs" -> follow(call, stream -> logs(stream, asked.getOrDefault("of", "")));
-            case "history" -> history(call, asked.getOrDefault("stack", ""));
+            case "logs" -> follow(call, stream -> logs.follow(stack, target, stream));
+            case "excerpt" -> sendJson(call, logs.excerpt(target));
+            case "history" -> sendFound(call, details.history(stack), "Stack " + stack);
+            case "service" -> sendFound(call, details.service(service), "Service " + service);
+            case "task" -> sendFound(call, details.task(service, target), "Task " + target);
+            case "volumes" -> sendJson(call, details.volumes());
+            case "networks" -> sendJson(call, details.networks());
+            case "events" -> sendJson(call, events.newest(asked));
+            case "usage" -> sendJson(call, usage.of(target));
             case "do" -> order(call, asked);
-            default -> send(call, 404, "text/plain; charset=utf-8", "Page not found.\n");
-        }
-    }
-
-    private static String read(String file) throws IOException {
-        try (var resource = DashboardServer.class.getResourceAsStream(file)) {
-            if (resource == null) {
-                throw new IllegalStateException("resource " + file + " is missing from this build");
-            }
-            return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
+            default -> send(call, 404, TEXT, "Page not found.\n");
         }
     }
 
@@ -158,6 +158,14 @@ public final class DashboardServer implements AutoCloseable {
         send(call, 200, "application/json", Json.compact(value));
     }
 
+    private static void sendFound(HttpExchange call, Optional<Value> value, String subject) throws IOException {
+        if (value.isPresent()) {
+            sendJson(call, value.get());
+        } else {
+            send(call, 404, TEXT, subject + " was not found.\n");
+        }
+    }
+
     /** Writes a stream until the page is closed. */
     private interface Following {
         void run(EventStream stream) throws IOException, ClusterException, InterruptedException;
@@ -166,11 +174,7 @@ public final class DashboardServer implements AutoCloseable {
     private void follow(HttpExchange call, Following following)
             throws IOException, ClusterException, InterruptedException {
         if (!streams.tryAcquire()) {
-            send(
-                    call,
-                    503,
-                    "text/plain; charset=utf-8",
-                    "Too many dashboard pages are open. Close some and try again.\n");
+            send(call, 503, TEXT, "Too many dashboard pages are open. Close some and try again.\n");
             return;
         }
         try (var stream = EventStream.open(call)) {
@@ -198,30 +202,12 @@ public final class DashboardServer implements AutoCloseable {
         }
     }
 
-    private void logs(EventStream stream, String target) throws IOException, InterruptedException {
-        new LogStream(client, target).to(stream);
-    }
-
-    private void history(HttpExchange call, String name) throws IOException, ClusterException, InterruptedException {
-        var stack = client.stacks().stream()
-                .map(summary -> summary.stack())
-                .filter(candidate -> candidate.name().equals(name))
-                .findFirst();
-        if (stack.isEmpty()) {
-            send(call, 404, "text/plain; charset=utf-8", "Stack " + name + " was not found.\n");
-            return;
-        }
-        var services = client.services(Optional.of(name), List.of()).services();
-        var rows = RevisionRows.of(stack.get(), services, clock.instant(), RevisionChanges.of(client, stack.get()));
-        sendJson(call, new Value.Items(List.copyOf(rows)));
-    }
-
     private void order(HttpExchange call, Map<String, String> asked) throws IOException {
         var line = DashboardAction.commandLine(asked);
         if (!guard.mayChange(call) || line.isEmpty()) {
             boolean scaling = guard.mayChange(call) && "scale".equals(asked.get("what"));
             var text = scaling ? "Enter a number of replicas.\n" : "Invalid request.\n";
-            send(call, 400, "text/plain; charset=utf-8", text);
+            send(call, 400, TEXT, text);
             return;
         }
         var result = commands.run(line.get());
@@ -237,6 +223,7 @@ public final class DashboardServer implements AutoCloseable {
     public void close() {
         server.stop(0);
         watch.close();
+        usage.close();
         calls.shutdownNow();
     }
 }

@@ -4,35 +4,56 @@ import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.LogFeed;
 import io.stackctl.cli.client.Requests;
-import io.stackctl.cli.client.Responses.LoggedLine;
 import io.stackctl.inspect.Fields;
 import io.stackctl.template.Json;
 import io.stackctl.template.Value;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Streams the log of a service or task to a page. */
+/** Reads logs for a page. */
 final class LogStream {
     private final ClusterClient client;
-    private final String target;
 
-    LogStream(ClusterClient client, String target) {
+    LogStream(ClusterClient client) {
         this.client = client;
-        this.target = target;
     }
 
-    void to(EventStream stream) throws IOException, InterruptedException {
+    /** Returns the last lines of a task's log. */
+    Value excerpt(String task) throws ClusterException, InterruptedException {
         var question = new Requests.Logs(
-                "", List.of(target), true, Optional.empty(), Optional.empty(), Optional.of(Limits.LOG_LINES));
+                "", List.of(task), false, Optional.empty(), Optional.empty(), Optional.of(Limits.EXCERPT_LINES));
+        var lines = new ArrayList<String>();
+        var warnings = new ArrayList<String>();
+        try (var feed = client.logs(question, warnings::add)) {
+            while (lines.size() < Limits.EXCERPT_LINES) {
+                var line = feed.next(Limits.EXCERPT_WAIT);
+                if (line.isEmpty()) {
+                    break;
+                }
+                lines.add(LogLines.text(line.get()));
+            }
+        }
+        return new Fields()
+                .put("lines", Value.of(lines))
+                .put("warnings", Value.of(warnings))
+                .value();
+    }
+
+    /** Streams the log of a stack or, if {@code stack} is empty, of the service or task {@code target}. */
+    void follow(String stack, String target, EventStream stream) throws IOException, InterruptedException {
+        var targets = stack.isEmpty() ? List.of(target) : List.<String>of();
+        var question = new Requests.Logs(
+                stack, targets, true, Optional.empty(), Optional.empty(), Optional.of(Limits.LOG_LINES));
+        var lines = new LogLines(client);
         try (var feed = client.logs(question, warning -> warn(stream, warning))) {
             // A log can be idle for hours, so this thread detects a closed page and closes the feed.
             var beats = Thread.ofVirtual().name("log-beats").start(() -> beat(stream, feed));
             try {
                 for (var line = feed.next(); line.isPresent(); line = feed.next()) {
-                    stream.send(json(line.get()));
+                    stream.send(Json.compact(lines.of(line.get())));
                 }
             } catch (ClusterException failure) {
                 warn(stream, String.valueOf(failure.getMessage()));
@@ -61,17 +82,5 @@ final class LogStream {
         } catch (IOException gone) {
             // The next write fails too and ends the stream.
         }
-    }
-
-    private static String json(LoggedLine line) {
-        var text = new String(line.text().toArray(), StandardCharsets.UTF_8).stripTrailing();
-        return Json.compact(new Fields()
-                .put("at", Value.of(line.at().toEpochMilli()))
-                .put("task", Value.of(line.taskId()))
-                .put("err", Value.of(line.stderr()))
-                .put(
-                        "text",
-                        Value.of(text.length() > Limits.LOG_LINE ? text.substring(0, Limits.LOG_LINE) + "…" : text))
-                .value());
     }
 }

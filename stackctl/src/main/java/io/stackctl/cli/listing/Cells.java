@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Cell formatting shared by several kinds of rows. */
-final class Cells {
+public final class Cells {
     private static final int SHORT_ID = 12;
 
     private Cells() {}
@@ -38,7 +38,7 @@ final class Cells {
     }
 
     /** Returns the image without its digest if it has a tag. */
-    static String image(String image) {
+    public static String image(String image) {
         int digest = image.indexOf('@');
         if (digest < 0) {
             return image;

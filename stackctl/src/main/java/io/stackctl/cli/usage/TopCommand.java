@@ -10,15 +10,12 @@ import io.stackctl.cli.command.FormatOptions;
 import io.stackctl.cli.output.Listing;
 import io.stackctl.cli.output.Output;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.cluster.Task;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -87,7 +84,7 @@ public final class TopCommand implements Callable<Integer> {
         try (var client = context.connect();
                 var samples = new UsageSamples(client)) {
             var services = services(client);
-            samples.follow(nodes(services));
+            samples.follow(UsageSamples.nodesOf(services));
             long limit = System.nanoTime() + FIRST.toNanos();
             while (!samples.complete() && System.nanoTime() - limit < 0) {
                 TimeUnit.NANOSECONDS.sleep(LOOK.toNanos());
@@ -107,7 +104,7 @@ public final class TopCommand implements Callable<Integer> {
                 }
                 TimeUnit.NANOSECONDS.sleep(EVERY.toNanos());
                 services = services(client);
-                samples.follow(nodes(services));
+                samples.follow(UsageSamples.nodesOf(services));
             }
         }
     }
@@ -130,16 +127,6 @@ public final class TopCommand implements Callable<Integer> {
     private static boolean isNamed(ServiceState service, String name) {
         return service.name().equals(name)
                 || service.stackName().filter(name::equals).isPresent();
-    }
-
-    private static Set<NodeId> nodes(List<ServiceState> services) {
-        var nodes = new TreeSet<NodeId>();
-        services.stream()
-                .flatMap(service -> service.tasks().stream())
-                .filter(task -> task.phase().started())
-                .map(Task::node)
-                .forEach(node -> node.ifPresent(nodes::add));
-        return nodes;
     }
 
     private static Map<NodeId, String> hostnames(ClusterClient client) throws ClusterException, InterruptedException {

@@ -1,0 +1,284 @@
+package io.stackctl.cli.progress;
+
+import io.stackctl.cli.client.Replicas;
+import io.stackctl.cli.client.ServiceState;
+import io.stackctl.cli.client.StackStatus;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.Phase;
+import io.stackctl.cluster.Progress;
+import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Task;
+import io.stackctl.view.StackPhase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Whether a service needs an operator's attention, and why. Unlike a {@link ServiceView}, it is not tied to a deploy.
+ *
+ * @param state the state in a few words, such as {@code update failed}
+ * @param reason the cause of the state; empty if there is nothing to explain
+ * @param culprit the failed task whose log explains the state
+ */
+public record ServiceHealth(Level level, String state, String reason, Optional<Task> culprit) {
+    /** The end of a stored rollout message, which names the failed task but not its error. */
+    private static final Pattern BLAME = Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
+
+    /** The waiting reason of a task that the scheduler has not tried to place yet. */
+    private static final String RESTART_DELAY = "waiting for the restart delay";
+
+    /** How long a task must run after repeated crashes until its service counts as healthy again. */
+    private static final Duration RECOVERY = Duration.ofMinutes(1);
+
+    /** The most urgent level comes first. */
+    public enum Level {
+        FAILED,
+        WARNING,
+        /** A rollout waits for the operator. */
+        HELD,
+        /** A change is in progress. */
+        BUSY,
+        OK,
+        /** No task runs, and none should. */
+        IDLE
+    }
+
+    public static ServiceHealth of(ServiceState service, List<Node> nodes, Instant now) {
+        var status = new StackStatus(
+                Revision.ZERO, "", StackPhase.SETTLED, 0, List.of(service), nodes, now, Optional.empty());
+        return new Assessment(service, nodes, now, SlotView.of(status, service), Replicas.of(service, nodes)).health();
+    }
+
+    private static ServiceHealth plain(Level level, String state, String reason) {
+        return new ServiceHealth(level, state, TaskDescriptions.oneLine(reason), Optional.empty());
+    }
+
+    private record Assessment(
+            ServiceState service, List<Node> nodes, Instant now, List<SlotView> slots, Replicas replicas) {
+        ServiceHealth health() {
+            if (service.quarantine().isPresent()) {
+                return plain(
+                        Level.FAILED, "quarantined", service.quarantine().get().explanation());
+            }
+            if (service.service().removing()) {
+                return plain(Level.BUSY, "removing", "");
+            }
+            if (service.service().stopped()) {
+                return service.tasks().stream().anyMatch(Task::alive)
+                        ? plain(Level.BUSY, "stopping", "")
+                        : plain(Level.IDLE, "stopped", "");
+            }
+            return switch (service.service().progress()) {
+                case Progress.Paused paused
+                when paused.asked() ->
+                    trouble().orElseGet(() -> plain(Level.HELD, HeldUpdates.state(service), paused.why()));
+                case Progress.Paused paused -> failedRollout(paused);
+                case Progress.Rolling rolling
+                when rolling.direction() == Progress.Direction.BACK ->
+                    trouble()
+                            .orElseGet(() -> rolling.why()
+                                    .filter(BLAME.asPredicate())
+                                    .map(why -> blamed(Level.WARNING, "rolling back", why))
+                                    .orElseGet(() -> plain(Level.BUSY, "rolling back", waiting())));
+                case Progress.Rolling _ -> trouble().orElseGet(this::rolling);
+                case Progress.RolledBack back
+                when back.failed() -> trouble().orElseGet(() -> blamed(Level.WARNING, "rolled back", back.why()));
+                case Progress.RolledBack _, Progress.Settled _ -> trouble().orElseGet(this::settled);
+            };
+        }
+
+        private ServiceHealth failedRollout(Progress.Paused paused) {
+            String state;
+            if (paused.direction() == Progress.Direction.BACK) {
+                state = "rollback failed";
+            } else if (service.spec().mode().job()) {
+                state = "failed";
+            } else {
+                state = service.service().previous().isPresent() ? "update failed" : "failed to start";
+            }
+            if (BLAME.matcher(paused.why()).find()) {
+                return blamed(Level.FAILED, state, paused.why());
+            }
+            return unplaced(Level.FAILED)
+                    .orElseGet(() -> new ServiceHealth(
+                            Level.FAILED, state, TaskDescriptions.oneLine(paused.why()), newest(this::failedCurrent)));
+        }
+
+        /** Replaces the task ID in a rollout's message with that task's error. */
+        private ServiceHealth blamed(Level level, String state, String why) {
+            var blame = BLAME.matcher(why);
+            if (!blame.find()) {
+                return plain(level, state, why);
+            }
+            var id = blame.group(1);
+            // A task that keeps restarting pushes the first failure out of the task history.
+            var culprit = newest(task -> task.id().value().equals(id))
+                    .or(() -> newest(task -> task.phase().failure()));
+            var cause = culprit.map(this::blame).orElse("a new task failed, and is no longer in the task history");
+            return new ServiceHealth(
+                    level, state, cause + TaskDescriptions.oneLine(why.substring(blame.end())), culprit);
+        }
+
+        /** A task that stopped a rollout without failing or exiting has missed the progress deadline. */
+        private String blame(Task task) {
+            if (task.phase().failure() || task.phase() == Phase.COMPLETE) {
+                return failure(task);
+            }
+            return label(task) + " was not serving within x-progress-deadline"
+                    + task.waiting()
+                            .or(task.status()::error)
+                            .map(why -> ": " + TaskDescriptions.oneLine(why))
+                            .orElse("");
+        }
+
+        /** Problems of the tasks themselves, which can occur in any state of a rollout. */
+        private Optional<ServiceHealth> trouble() {
+            if (service.spec().schedule().isPresent()) {
+                return unplaced(Level.WARNING).or(this::failedRun);
+            }
+            var level = replicas.running() == 0 ? Level.FAILED : Level.WARNING;
+            return unplaced(level).or(() -> failing(level));
+        }
+
+        private Optional<ServiceHealth> unplaced(Level level) {
+            return newest(task -> task.alive()
+                            && task.staying()
+                            && task.node().isEmpty()
+                            && task.waiting()
+                                    .filter(why -> !why.equals(RESTART_DELAY))
+                                    .isPresent())
+                    .map(task -> plain(level, "cannot be placed", task.waiting().orElseThrow()));
+        }
+
+        private Optional<ServiceHealth> failedRun() {
+            return newest(task -> task.phase().failure() || task.phase() == Phase.COMPLETE)
+                    .filter(task -> task.phase().failure())
+                    .map(task -> new ServiceHealth(Level.WARNING, "last run failed", failure(task), Optional.of(task)));
+        }
+
+        private Optional<ServiceHealth> failing(Level level) {
+            for (var slot : slots) {
+                var culprit = switch (slot.stage()) {
+                    case FAILED -> slot.task();
+                    case UNDER_WAY ->
+                        slot.task()
+                                .filter(task -> task.attempts().consecutive() > 0)
+                                .flatMap(this::predecessor);
+                    case DONE -> slot.task().filter(this::crashLoops).flatMap(this::predecessor);
+                };
+                if (culprit.isPresent()) {
+                    var state = slot.stage() == SlotView.Stage.FAILED ? "failed" : "restarting";
+                    return Optional.of(new ServiceHealth(level, state, failure(culprit.get()), culprit));
+                }
+            }
+            return Optional.empty();
+        }
+
+        /** A task that exits with code 0 and is restarted counts too. */
+        private Optional<Task> predecessor(Task task) {
+            return newest(other ->
+                    other.slot().equals(task.slot()) && (other.phase().failure() || other.phase() == Phase.COMPLETE));
+        }
+
+        /** Without this, a service would look healthy during the seconds between two crashes. */
+        private boolean crashLoops(Task task) {
+            return task.alive()
+                    && task.attempts().consecutive() > 1
+                    && task.status()
+                            .runningSince()
+                            .filter(since -> now.isBefore(since.plus(RECOVERY)))
+                            .isPresent();
+        }
+
+        private ServiceHealth rolling() {
+            if (service.spec().mode().job()) {
+                return plain(Level.BUSY, "running", waiting());
+            }
+            return plain(Level.BUSY, service.service().previous().isPresent() ? "updating" : "starting", waiting());
+        }
+
+        private ServiceHealth settled() {
+            if (service.spec().schedule().isPresent()) {
+                return service.tasks().stream().anyMatch(Task::alive)
+                        ? plain(Level.OK, "running", waiting())
+                        : plain(Level.IDLE, "scheduled", "");
+            }
+            if (service.spec().mode().job()) {
+                return replicas.completed() >= replicas.completions()
+                        ? plain(Level.IDLE, "completed", "")
+                        : plain(Level.BUSY, "running", waiting());
+            }
+            if (slots.isEmpty() && replicas.desired() == 0) {
+                return service.spec().mode().onEachNode()
+                        ? plain(Level.WARNING, "cannot be placed", "no available node meets its placement constraints")
+                        : plain(Level.IDLE, "scaled to 0", "");
+            }
+            var lost = newest(task -> task.alive() && task.staying() && unreachable(task));
+            if (lost.isPresent() && replicas.running() < replicas.desired()) {
+                return plain(
+                        replicas.running() == 0 ? Level.FAILED : Level.WARNING,
+                        "degraded",
+                        label(lost.get()) + " is unreachable");
+            }
+            if (slots.stream().anyMatch(slot -> slot.stage() != SlotView.Stage.DONE)) {
+                var why = waiting();
+                return why.isEmpty() ? plain(Level.BUSY, "starting", "") : plain(Level.WARNING, "waiting", why);
+            }
+            if (replicas.running() == 0) {
+                boolean rests = service.tasks().stream().anyMatch(task -> task.rests(now));
+                return plain(Level.IDLE, rests ? "scheduled" : "completed", "");
+            }
+            return running();
+        }
+
+        /** An error of a running task needs attention. A mere warning, such as an unenforced limit, does not. */
+        private ServiceHealth running() {
+            var erring = newest(task -> TaskDescriptions.complaint(task).isPresent()
+                    && task.status().error().isPresent());
+            var complaint = erring.or(() ->
+                            newest(task -> TaskDescriptions.complaint(task).isPresent()))
+                    .flatMap(task -> TaskDescriptions.complaint(task).map(text -> label(task) + ": " + text))
+                    .orElse("");
+            return erring.isPresent()
+                    ? plain(Level.WARNING, "degraded", complaint)
+                    : plain(Level.OK, TaskDescriptions.well(service), complaint);
+        }
+
+        private String waiting() {
+            return newest(task -> task.alive()
+                            && task.staying()
+                            && !task.rests(now)
+                            && task.waiting().isPresent())
+                    .flatMap(Task::waiting)
+                    .orElse("");
+        }
+
+        private boolean unreachable(Task task) {
+            return task.status().halted()
+                    || nodes.stream()
+                            .anyMatch(node -> node.status().state() == Node.State.DOWN
+                                    && task.node().equals(Optional.of(node.id())));
+        }
+
+        private boolean failedCurrent(Task task) {
+            return task.phase().failure()
+                    && task.version().equals(service.service().version());
+        }
+
+        private Optional<Task> newest(Predicate<Task> wanted) {
+            return service.tasks().stream().filter(wanted).max(Comparator.comparing(Task::born));
+        }
+
+        private String failure(Task task) {
+            return label(task) + ": " + TaskDescriptions.failure(task);
+        }
+
+        private String label(Task task) {
+            return new SlotView(task.slot(), Optional.of(task), Optional.empty(), SlotView.Stage.FAILED).label(nodes);
+        }
+    }
+}

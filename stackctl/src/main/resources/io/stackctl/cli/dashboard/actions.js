@@ -1,0 +1,146 @@
+// The actions on services and stacks. Each is confirmed in a dialog, which also shows its error.
+import { Fragment, createContext, h, useContext, useEffect, useLayoutEffect, useRef, useState } from './dom.js';
+import { count } from './format.js';
+import { post } from './server.js';
+
+const NOTICE_MILLIS = 8000;
+const MOST_REPLICAS = 999_999_999;
+
+export const scale = service => ({
+  label: 'Scale',
+  title: `Scale ${service.name}`,
+  text: service.stack ? `The next deploy of ${service.stack} sets the count from its compose file again.` : '',
+  replicas: service.wanted,
+  request: { what: 'scale', name: service.name },
+  done: number => `Scaling ${service.name} to ${count(Number(number), 'replica')}.`,
+});
+
+export const restart = service => ({
+  label: 'Restart',
+  title: `Restart ${service.name}?`,
+  text: 'All of its tasks are replaced according to its update settings.',
+  request: { what: 'restart', name: service.name },
+  done: () => `Restarting ${service.name}.`,
+});
+
+export const resume = service => ({
+  label: 'Resume',
+  title: `Resume the ${service.reverting ? 'rollback' : 'update'} of ${service.name}?`,
+  text: 'It continues with the remaining tasks.',
+  request: { what: 'resume', name: service.name },
+  done: () => `Resuming ${service.name}.`,
+});
+
+export const promote = name => ({
+  label: 'Promote',
+  title: `Promote the canary of ${name}?`,
+  text: 'The remaining tasks are updated to the new version.',
+  request: { what: 'promote', name },
+  done: () => `Promoting ${name}.`,
+});
+
+export const abort = stack => ({
+  label: 'Abort',
+  title: `Abort revision ${stack.revision} of ${stack.name}?`,
+  text: `Every service that revision ${stack.revision} changed returns to revision ${stack.fallback}.`,
+  request: { what: 'abort', name: stack.name },
+  done: () => `Rolling back ${stack.name} to revision ${stack.fallback}.`,
+});
+
+export const restore = (name, revision) => ({
+  label: 'Roll back',
+  title: `Roll back ${name} to revision ${revision}?`,
+  text: 'Every service returns to that revision, including its replica count, secrets and configs.',
+  request: { what: 'restore', name, number: revision },
+  done: () => `Rolling back ${name} to revision ${revision}.`,
+});
+
+/** Undoes the unfinished release that changed the service, or else the service's last update. */
+export function rollBack(service, stack) {
+  if (service.undo === 'release') {
+    return { ...abort(stack), label: 'Roll back', title: `Roll back ${stack.name} to revision ${stack.fallback}?` };
+  }
+  return {
+    label: 'Roll back',
+    title: `Roll back ${service.name}?`,
+    text: 'The service returns to its previous version.',
+    request: { what: 'rollback', name: service.name },
+    done: () => `Rolling back ${service.name}.`,
+  };
+}
+
+const ActionContext = createContext();
+
+export function ActionButton({ action, primary, label }) {
+  const { open, offline } = useContext(ActionContext);
+  return h('button', { type: 'button', class: primary && 'primary', disabled: offline, onClick: () => open(action) }, label ?? action.label);
+}
+
+/** Provides the dialog and the notice for the buttons inside it. They outlive a button that the action removes. */
+export function Actions({ offline, children }) {
+  const [action, setAction] = useState();
+  const [notice, setNotice] = useState();
+  useEffect(() => {
+    const timer = setTimeout(setNotice, NOTICE_MILLIS);
+    return () => clearTimeout(timer);
+  }, [notice]);
+  const open = next => {
+    setNotice();
+    setAction(next);
+  };
+  return h(ActionContext.Provider, { value: { open, offline } },
+    children,
+    action && h(Confirmation, { action, onDone: text => setNotice({ text }), onClose: () => setAction() }),
+    h('div.notices', { role: 'status' }, notice && h('p.notice', notice.text)));
+}
+
+function replicasError(text) {
+  if (!/^\d+$/.test(text)) return 'Enter a whole number of replicas, 0 or more.';
+  return Number(text) > MOST_REPLICAS ? `Enter at most ${MOST_REPLICAS.toLocaleString('en')} replicas.` : '';
+}
+
+function Confirmation({ action, onDone, onClose }) {
+  const dialog = useRef();
+  const scales = action.replicas !== undefined;
+  const [replicas, setReplicas] = useState(String(action.replicas));
+  const [running, setRunning] = useState(false);
+  const [error, setError] = useState('');
+  const invalid = scales ? replicasError(replicas.trim()) : '';
+  useLayoutEffect(() => {
+    dialog.current.showModal();
+    dialog.current.querySelector('input')?.select();
+  }, []);
+
+  async function submit(event) {
+    event.preventDefault();
+    if (invalid || running) return;
+    const request = scales ? { ...action.request, number: Number(replicas) } : action.request;
+    setRunning(true);
+    setError('');
+    const failure = await post(request);
+    setRunning(false);
+    setError(failure);
+    if (!failure) dialog.current?.close();
+    // A browser may close the dialog on a repeated Escape, and the error must not be lost with it.
+    if (!failure || !dialog.current) onDone(failure || action.done(request.number));
+  }
+
+  return h('dialog', { ref: dialog, 'aria-labelledby': 'dialog-title', onClose, onCancel: event => running && event.preventDefault() },
+    h('form', { onSubmit: submit, noValidate: true },
+      h('h2', { id: 'dialog-title' }, action.title),
+      action.text && h('p.faint', action.text),
+      scales && h(Fragment,
+        h('label.field', 'Replicas', h('input', {
+          value: replicas,
+          inputMode: 'numeric',
+          autocomplete: 'off',
+          'aria-invalid': Boolean(invalid),
+          'aria-describedby': 'replicas-error',
+          onInput: event => setReplicas(event.target.value),
+        })),
+        h('p.invalid', { id: 'replicas-error', 'aria-live': 'polite' }, invalid)),
+      error && h('pre.error', { role: 'alert' }, error),
+      h('div.buttons',
+        h('button', { type: 'button', disabled: running, onClick: () => dialog.current.close() }, 'Cancel'),
+        h('button.primary', { type: 'submit', 'aria-disabled': running || Boolean(invalid) }, running ? 'Working…' : action.label))));
+}

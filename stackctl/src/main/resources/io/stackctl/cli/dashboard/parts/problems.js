@@ -1,0 +1,75 @@
+// Cards for the services and nodes that need attention: what is wrong, why, and what to do.
+import { ActionButton, abort, promote, resume, rollBack } from '../actions.js';
+import { Fragment, h, useState } from '../dom.js';
+import { count, withoutColors } from '../format.js';
+import { needsAttention, troubleFirst, useCluster } from '../model.js';
+import { nodeUrl, serviceUrl, taskUrl } from '../routes.js';
+import { useQuery } from '../server.js';
+import { Badge } from './basics.js';
+import { Replicas, Versions, betweenVersions } from './services.js';
+
+/** Each card fetches a log, so a cluster-wide failure does not open all of them at once. */
+const FIRST_CARDS = 5;
+
+function Excerpt({ id }) {
+  const { data, error } = useQuery('excerpt', { of: id });
+  if (data?.lines.length) return h('pre.excerpt', { tabIndex: 0, 'aria-label': 'Last log lines' }, withoutColors(data.lines.join('\n')));
+  const failure = error ?? data?.warnings[0];
+  if (failure) return h('p.faint', `The task's log is not available: ${failure}`);
+  return h('p.faint', data ? 'The task wrote no log.' : 'Loading the log…');
+}
+
+/** The actions that resolve the service's state. The first is the recommended one. */
+export function remedies(service, stack) {
+  const { level, state } = service.health;
+  const rollback = service.undo ? [rollBack(service, stack)] : [];
+  if (level === 'held' && service.canary) {
+    return [promote(service.stack || service.name), ...(service.undo === 'release' ? [abort(stack)] : rollback)];
+  }
+  if (level === 'held') return [resume(service), ...rollback];
+  if (state === 'rollback failed') return [resume(service)];
+  // Without a rollout in progress, the previous version is not known to be better.
+  return needsAttention(service) && ['updating', 'paused'].includes(service.rollout) ? rollback : [];
+}
+
+/** `own` is set on the service's own page, whose heading already has its name. */
+export function ServiceProblem({ service, own }) {
+  const { level, reason, task } = service.health;
+  const actions = remedies(service, useCluster().stack(service.stack));
+  const versions = betweenVersions(service);
+  return h('article.card.problem', { class: level, 'aria-label': service.name },
+    h('header',
+      h('div.title',
+        own ? h('h2.sentence', service.health.state) : [h('h3', h('a', { href: serviceUrl(service.name) }, service.name)), h(Badge, { health: service.health })],
+        !versions && h('span.faint', h(Replicas, { service }))),
+      h('div.buttons', actions.map((action, index) => h(ActionButton, { key: action.label, action, primary: !index })))),
+    h('div.body',
+      versions && h(Versions, { service }),
+      h('div.cause',
+        reason && h('p.reason', reason),
+        level === 'held' && service.canary && h('p.faint', 'Both versions receive traffic until you promote or abort the release.'),
+        task && h(Fragment,
+          task.probe.length > 0 && h('pre.excerpt', task.probe.map(line => `health check: ${line}`).join('\n')),
+          task.hasLog && h(Excerpt, { id: task.id }),
+          h('a', { href: taskUrl(service.name, task.id) }, `Open task ${task.name}`)))));
+}
+
+export const NodeProblem = ({ node }) => h('article.card.problem', { class: node.health.level, 'aria-label': node.name },
+  h('header', h('div.title',
+    h('h3', 'Node ', h('a', { href: nodeUrl(node.id) }, node.name)),
+    h(Badge, { health: node.health }),
+    h('span.faint', count(node.tasks.length, 'task')))),
+  node.health.reason && h('div.body', h('p.reason', node.health.reason)));
+
+export function Problems({ services = [], nodes = [] }) {
+  const [all, setAll] = useState(false);
+  // A failed node comes first, because it often explains the services below it.
+  const cards = [
+    ...nodes.filter(needsAttention).map(node => h(NodeProblem, { key: node.id, node })),
+    ...services.filter(needsAttention).sort(troubleFirst).map(service => h(ServiceProblem, { key: service.id, service })),
+  ];
+  const shown = all ? cards : cards.slice(0, FIRST_CARDS);
+  return cards.length > 0 && h('section.column', { 'aria-label': 'Needs attention' },
+    shown,
+    shown.length < cards.length && h('button', { onClick: () => setAll(true) }, `Show ${cards.length - shown.length} more`));
+}
