@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Builds the trees that contain only the CLI. Sourced by package after tree.sh, in the clone's root, with JAVA_HOME set.
 
-# The modules of tree.sh, without those that only the daemon uses.
+# The modules of tree.sh, without those that only the daemon uses. Jackson needs java.xml, which java.sql brings.
 client_modules=java.base,java.logging,java.management,java.naming,java.sql,jdk.httpserver,jdk.net,jdk.unsupported
 
 # copy_client TREE CLIENT: copies the CLI's files from a tree that make_tree has built.
@@ -14,6 +14,8 @@ copy_client() {
     # The tree has no libraries for other processors.
     [ ! -e "$1/jars/lib/${library##*/}" ] || cp "$1/jars/lib/${library##*/}" "$2/jars/lib/"
   done
+  # gRPC needs these 2 MB only for google.rpc.Status, which the protocol does not use.
+  rm "$2"/jars/lib/proto-google-common-protos-*.jar
   "$JAVA_HOME/bin/java" packaging/StoredJars.java "$2/jars/stackctl.jar" "$2"/jars/lib/*.jar
   cp -R "$1/help" "$2/"
   cp -R "$1/share/man/man1" "$2/share/man/"
