@@ -3,6 +3,7 @@ package io.stackctl.simulation;
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
+import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.request.ContentRequests;
@@ -94,7 +95,9 @@ final class DockerCalls {
                     handlers.refusal());
         }
         // The API waits for the tasks of removed services before it removes a secret.
-        for (int i = 0; i < 100 && !ownSecrets(stack).isEmpty() && hasServices(stack); i++) {
+        for (int i = 0;
+                i < 100 && !(ownSecrets(stack).isEmpty() && ownConfigs(stack).isEmpty()) && hasServices(stack);
+                i++) {
             world.settle(Duration.ofSeconds(1));
         }
         for (var secret : ownSecrets(stack)) {
@@ -102,6 +105,14 @@ final class DockerCalls {
                     handlers.id(), ObjectKind.SECRET, List.of(secret.id().value()), true);
             Violation.unless(
                     !ownSecrets(stack).contains(secret) || handlers.remove(request),
+                    "docker stack rm fails: %s",
+                    handlers.refusal());
+        }
+        for (var config : ownConfigs(stack)) {
+            var request = new ContentRequests.Remove(
+                    handlers.id(), ObjectKind.CONFIG, List.of(config.id().value()), true);
+            Violation.unless(
+                    !ownConfigs(stack).contains(config) || handlers.remove(request),
                     "docker stack rm fails: %s",
                     handlers.refusal());
         }
@@ -126,6 +137,15 @@ final class DockerCalls {
         return state.secrets()
                 .values()
                 .filter(secret -> owner.isPresent() && secret.stack().equals(owner))
+                .toList();
+    }
+
+    private List<StoredConfig> ownConfigs(String stack) {
+        var state = world.leader.asked();
+        var owner = StackPhase.find(state, stack, false).map(Stack::id);
+        return state.configs()
+                .values()
+                .filter(config -> owner.isPresent() && config.stack().equals(owner))
                 .toList();
     }
 

@@ -99,7 +99,7 @@ class ProjectBindsTest {
             uploads/x | | ./uploads:/srv/files | named like a data directory
             uploads/x | uploads | ./uploads:/srv/files:ro | ignored by git and named like a data directory
             acme.json | | ./acme.json:/acme.json | looks like a program's state
-            ../home/.ssh/id | | ~/.ssh:/root/.ssh:ro | in your home directory
+            ../home/.ssh/id | | ~/.ssh:/keys:ro | in your home directory
             | | ./nginx.conf:/etc/nginx/nginx.conf | `./nginx.conf` does not exist
             | | {type: bind, source: ./x, target: /x, bind: {create_host_path: false}} | does not exist
             | | {type: bind, source: ./x, target: /x, x-bind: upload} | does not exist
