@@ -1,0 +1,2 @@
+CREATE TABLE notes (id serial PRIMARY KEY, body text NOT NULL);
+INSERT INTO notes (body) VALUES ('from the init script');
