@@ -50,7 +50,7 @@ final class UnixConnection {
             return text + "no daemon is running. " + DaemonHint.ofThisMachine().text();
         }
         if (!Files.isReadable(host.socket()) || !Files.isWritable(host.socket())) {
-            return text + "permission denied. Run the command as root";
+            return text + "permission denied. Run the command as root or as a member of the docker group";
         }
         String reason = String.valueOf(failure.getMessage());
         return text

@@ -11,6 +11,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.StatusException;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.trust.AuditLog;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.wire.MetadataLimit;
@@ -146,6 +147,10 @@ public final class Forwarding implements ServerInterceptor {
                 var named = Principal.passedOn(headers).map(name -> Principal.named(context, name));
                 return Contexts.interceptCall(named.orElse(context), call, headers, next);
             } catch (StatusException refused) {
+                AuditLog.refused(
+                        Principal.passedOn(headers).orElse("a caller of node " + by),
+                        call.getMethodDescriptor().getFullMethodName(),
+                        String.valueOf(refused.getStatus().getDescription()));
                 return refuse(call, leads.getAsBoolean() ? refused : Replies.noLeader());
             }
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.Trust;
 import io.stackctl.node.control.loop.RandomIds;
@@ -85,5 +86,23 @@ class ClientCertificateRequestsTest {
     void whatFitsNoneOrSeveralIsAnsweredAndChangesNothing(String named) {
         var request = new ClientCertificateRequests.Revoke(new RequestId("r"), List.of(named));
         assertThat(after(request)).isEqualTo(STATE);
+    }
+
+    @Test
+    void aScopedGrantWaitsUntilEveryManagerEnforcesIt() {
+        var grant = new Grant(Grant.Role.VIEW, List.of("shop"), List.of());
+        var context = new Request.Context(NOW, new RandomIds());
+        var update = new ClientCertificateRequests.Update(new RequestId("r"), List.of("ci"), grant);
+        var admit = new ClientCertificateRequests.Admit(
+                new RequestId("r"), client("z5", "bob", 1).withGrant(grant));
+        var mixed = STATE.with(new Change.PutSettings(STATE.settings().withFormat(Grant.FORMAT - 1)));
+        assertThat(update.plan(mixed, context)).asString().contains("upgrade the daemon on all managers");
+        assertThat(admit.plan(mixed, context)).asString().contains("upgrade the daemon on all managers");
+
+        var upgraded = STATE.with(new Change.PutSettings(STATE.settings().withFormat(Grant.FORMAT)));
+        var changes = ((Request.Planned.Accepted<?>) update.plan(upgraded, context)).changes();
+        assertThat(upgraded.with(changes).trust().orElseThrow().clients())
+                .extracting(Trust.Client::grant)
+                .containsExactly(grant, grant, Grant.ADMIN);
     }
 }
