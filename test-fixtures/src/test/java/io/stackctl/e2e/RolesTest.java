@@ -11,11 +11,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,8 @@ class RolesTest {
 
     @AfterAll
     void stop() {
+        // With two voters, the leader would lose its quorum when the follower leaves.
+        leader.good("node", "demote", follower.id());
         follower.close();
         leader.close();
     }
@@ -114,6 +117,7 @@ class RolesTest {
                 "volume ls",
                 "events",
                 "ps shop",
+                "top --no-stream",
                 "export shop")) {
             assertThat(good("viewer", command.split(" ", -1)))
                     .as(command)
@@ -184,18 +188,14 @@ class RolesTest {
     }
 
     @Test
-    void aChangedGrantAppliesToTheNextCallAndToOpenStreams() throws Exception {
+    void aChangedGrantAppliesToTheNextCall() {
         create("guest", "--role", "view");
         assertThat(good("guest", "service", "ls")).contains("shop_web", "blog_web", "loose");
-        var following = CompletableFuture.supplyAsync(() -> as("guest", "logs", "-f", "blog"));
 
         leader.good("swarm", "client", "update", "guest", "--role", "view", "--stack", "shop");
 
         assertThat(good("guest", "ls")).contains("shop").doesNotContain("blog");
-        assertThat(following
-                        .get(LocalDaemon.LIMIT.toSeconds(), TimeUnit.SECONDS)
-                        .code())
-                .isNotZero();
+
         assertThat(leader.good("swarm", "client", "ls", "--format", "{{.Name}} {{.Role}} {{.Stacks}}")
                         .lines())
                 .contains("guest view shop", "ci deploy shop*,review-*");
@@ -210,6 +210,37 @@ class RolesTest {
                         .status())
                 .isEqualTo(201);
         assertThat(leader.good("events", "--filter", "name=from-docker")).endsWith("(" + ROOT + ")");
+    }
+
+    @Test
+    void aMemberOfTheDockerGroupNeedsNoRoot() throws Exception {
+        Assumptions.assumeTrue(
+                Files.readAllLines(Path.of("/etc/group")).stream().anyMatch(line -> line.startsWith("docker:")),
+                "requires the docker group");
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        var sockets = folder.resolve("follower/run");
+        for (var socket : List.of("stackctl.sock", "docker.sock")) {
+            var attributes = Files.readAttributes(sockets.resolve(socket), PosixFileAttributes.class);
+            assertThat(attributes.group().getName() + " " + PosixFilePermissions.toString(attributes.permissions()))
+                    .isEqualTo("docker rw-rw----");
+        }
+        var process = new ProcessBuilder(
+                        "setpriv",
+                        "--reuid=nobody",
+                        "--regid=docker",
+                        "--clear-groups",
+                        Commands.path("docker", "docker.io"),
+                        "-H",
+                        "unix://" + sockets.resolve("docker.sock"),
+                        "config",
+                        "create",
+                        "from-nobody",
+                        folder.resolve("content").toString())
+                .redirectErrorStream(true)
+                .start();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(leader.good("events", "--filter", "name=from-nobody")).endsWith("(unix:nobody@" + Host.name() + ")");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
@@ -299,6 +300,26 @@ class RpcAuthorizationTest {
             assertThat(certificates.list()).extracting(Trust.Client::name).containsExactly("ci");
         } finally {
             channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void theStreamsOfAClientEndWhenItsGrantChanges() throws Exception {
+        var certificates = ClusterClient.over(channel(Identity.MANAGER)).certificates();
+        var made = certificates.issue("guest", Duration.ofDays(1));
+        var channel = new ClientChannel(loops, trust.root()).dial(address, ClientChannel.Shown.of(made.text()));
+        try {
+            var feed = ControlGrpc.newBlockingStub((io.grpc.Channel) channel)
+                    .watchStack(WatchStackRequest.newBuilder().setName("blog").build());
+            assertThat(feed.next().getName()).isEqualTo("blog");
+
+            var _ = certificates.update(List.of("guest"), new Grant(Grant.Role.VIEW, List.of("shop"), List.of()));
+            port.expel(manager.state());
+
+            assertThatThrownBy(() -> feed.forEachRemaining(_ -> {})).hasMessageStartingWith("UNAVAILABLE");
+        } finally {
+            channel.shutdownNow();
+            var _ = certificates.revoke(List.of("guest"));
         }
     }
 

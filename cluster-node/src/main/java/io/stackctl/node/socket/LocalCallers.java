@@ -31,7 +31,7 @@ import java.util.Optional;
  * behalf of the Docker API's clients.
  */
 final class LocalCallers implements ServerInterceptor {
-    private static final Attributes.Key<LocalPeer> PEER = Attributes.Key.create("local-peer");
+    static final Attributes.Key<LocalPeer> PEER = Attributes.Key.create("local-peer");
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

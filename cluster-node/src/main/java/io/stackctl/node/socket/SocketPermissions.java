@@ -14,12 +14,9 @@ public final class SocketPermissions {
     private SocketPermissions() {}
 
     public static void apply(Path socket) throws IOException {
-        apply(socket, GROUP);
-    }
 
-    static void apply(Path socket, String groupName) throws IOException {
         try {
-            var group = socket.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(groupName);
+            var group = socket.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(GROUP);
             // Only root may give a file to an arbitrary group. The daemon always runs as root, but its tests may not.
             if (Files.getAttribute(socket, "unix:uid").equals(0)) {
                 Files.getFileAttributeView(socket, PosixFileAttributeView.class).setGroup(group);

@@ -52,8 +52,11 @@ public final class CallAuthorizer implements ServerInterceptor {
             // Some of these calls reveal keys or data without changing the cluster state.
             AuditLog.called(principal.name(), name(call));
         }
-        var handler = next.startCall(call, headers);
-        return principal.grant().isAdmin() ? handler : new Messages<>(handler, call, rule, principal);
+        if (principal.grant().isAdmin()) {
+            return next.startCall(call, headers);
+        }
+        var refusable = new RefusableCall<>(call);
+        return new Messages<>(next.startCall(refusable, headers), refusable, rule, principal);
     }
 
     private static void refuse(ServerCall<?, ?> call, Principal principal, String why) {

@@ -118,6 +118,10 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                             .node()
                             .orElseThrow();
             var session = session(state, node, start);
+            var viewer = Principal.current();
+            if (start.hasWatch() && !viewer.grant().isAdmin()) {
+                passage.filterOutput(output -> VisibleUsage.of(output, viewer.visible(publisher.state())));
+            }
             broker.expect(id, node, passage);
             var request = ExecRequest.newBuilder().setId(id).setStart(start);
             if (!session.send(ManagerMessage.newBuilder().setCommand(request).build())) {

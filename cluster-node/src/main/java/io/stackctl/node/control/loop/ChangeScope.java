@@ -5,7 +5,9 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Stack;
 import io.stackctl.node.trust.Principal;
+import io.stackctl.plan.LoginPlans;
 import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.RunOnce;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,16 +25,28 @@ final class ChangeScope {
         }
         var after = before.with(changes);
         return changes.stream()
-                .flatMap(change -> Stream.concat(
+                .flatMap(change -> Stream.of(
                         // Whether a standalone object may be adopted is a question for the spec policy.
                         stack(before, change)
                                 .filter(stack ->
-                                        !stack.isEmpty() || stack(after, change).isEmpty())
-                                .stream(),
-                        stack(after, change).stream()))
+                                        !stack.isEmpty() || stack(after, change).isEmpty()),
+                        stack(after, change),
+                        source(before, after, change)))
+                .flatMap(Optional::stream)
                 .filter(stack -> !principal.grant().covers(stack))
                 .findFirst()
                 .map(stack -> Refusal.of(Refusal.Kind.DENIED, principal.deniedStack(stack)));
+    }
+
+    /** Returns the stack of the service from which a new service was derived, because it inherits that one's registry credentials. */
+    private static Optional<String> source(ClusterState before, ClusterState after, Change change) {
+        if (!(change instanceof Change.PutService(var service))
+                || before.services().contains(service.id())) {
+            return Optional.empty();
+        }
+        return RunOnce.source(after.spec(service))
+                .flatMap(name -> LoginPlans.serviceId(after, name))
+                .flatMap(id -> OwningStack.of(after, id));
     }
 
     /** Returns the stack of the changed object; empty if the object is not in the state, or is created on behalf of all stacks. */

@@ -7,6 +7,7 @@ import io.stackctl.wire.proto.ExecEndOfInput;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecOutput;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Connects the client's stream to the node's stream for one command. The next message is requested from one side only
@@ -17,6 +18,7 @@ public final class CommandRelay {
     private final ServerCallStreamObserver<ExecOutput> client;
     private final Runnable onEnd;
     private Optional<ServerCallStreamObserver<ExecInput>> node = Optional.empty();
+    private UnaryOperator<ExecOutput> filter = UnaryOperator.identity();
     private boolean inputAsked;
     private boolean outputAsked;
     private boolean inputEnded;
@@ -26,6 +28,11 @@ public final class CommandRelay {
     public CommandRelay(ServerCallStreamObserver<ExecOutput> client, Runnable onEnd) {
         this.client = client;
         this.onEnd = onEnd;
+    }
+
+    /** Sets a function that rewrites each message before the client gets it. */
+    public synchronized void filterOutput(UnaryOperator<ExecOutput> rewrite) {
+        filter = rewrite;
     }
 
     /** Attaches the node's callback stream. Returns false if it is too late. */
@@ -70,7 +77,7 @@ public final class CommandRelay {
     synchronized void output(ExecOutput output) {
         outputAsked = false;
         if (!over) {
-            client.onNext(output);
+            client.onNext(filter.apply(output));
         }
         more();
     }

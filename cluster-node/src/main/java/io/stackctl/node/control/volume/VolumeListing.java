@@ -3,6 +3,8 @@ package io.stackctl.node.control.volume;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.LocalVolume;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Service;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Combines the recorded locations with what the nodes report. */
@@ -52,6 +55,24 @@ final class VolumeListing {
                         .addAllCopies(copies));
             }
         });
+        return reply.build();
+    }
+
+    /** Omits the volumes and services of the stacks that the caller may not see. */
+    static ListVolumesReply visible(ListVolumesReply all, ClusterState state, Principal caller) {
+        if (caller.grant().isAdmin()) {
+            return all;
+        }
+        var services =
+                caller.visible(state).services().values().map(Service::name).collect(Collectors.toSet());
+        var reply = all.toBuilder().clearVolumes();
+        all.getVolumesList().stream()
+                .filter(volume -> caller.grant().covers(volume.getStack()))
+                .forEach(volume -> reply.addVolumes(volume.toBuilder()
+                        .clearServices()
+                        .addAllServices(volume.getServicesList().stream()
+                                .filter(services::contains)
+                                .toList())));
         return reply.build();
     }
 

@@ -57,14 +57,9 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                     .addAllNames(request.getNamesList())
                     .setSizes(request.getSizes())
                     .build());
-            var all = VolumeListing.of(publisher.state(), survey, request.getNamesList());
-            var grant = Principal.current().grant();
-            return all.toBuilder()
-                    .clearVolumes()
-                    .addAllVolumes(all.getVolumesList().stream()
-                            .filter(volume -> grant.covers(volume.getStack()))
-                            .toList())
-                    .build();
+            var state = publisher.state();
+            return VolumeListing.visible(
+                    VolumeListing.of(state, survey, request.getNamesList()), state, Principal.current());
         });
     }
 

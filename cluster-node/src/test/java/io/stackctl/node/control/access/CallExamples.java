@@ -30,6 +30,7 @@ import io.stackctl.wire.proto.RemoveStacksRequest;
 import io.stackctl.wire.proto.RollbackServiceRequest;
 import io.stackctl.wire.proto.RollbackStackRequest;
 import io.stackctl.wire.proto.StackSpecMessage;
+import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.UpdateServiceRequest;
 import io.stackctl.wire.proto.VolumesGrpc;
 import io.stackctl.wire.proto.WatchStackRequest;
@@ -180,6 +181,9 @@ final class CallExamples {
                 empty(ControlGrpc.getUpdateClientCertificatesMethod(), ADMIN),
                 empty(ControlGrpc.getListClientCertificatesMethod(), ADMIN),
                 empty(ControlGrpc.getRevokeClientCertificatesMethod(), ADMIN),
+                empty(TrustRulesGrpc.getAddTrustRuleMethod(), ADMIN),
+                empty(TrustRulesGrpc.getListTrustRulesMethod(), ADMIN),
+                empty(TrustRulesGrpc.getRemoveTrustRulesMethod(), ADMIN),
                 empty(NodeProbesGrpc.getProbeNodesMethod(), ADMIN),
                 empty(NodeProbesGrpc.getProbeHostsMethod(), ADMIN),
                 empty(VolumesGrpc.getRemoveVolumeMethod(), ADMIN),

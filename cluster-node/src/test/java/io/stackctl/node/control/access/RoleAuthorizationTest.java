@@ -11,7 +11,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
-import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Grant.Role;
 import io.stackctl.node.trust.Caller;
@@ -33,11 +32,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tries every client call with every role. It fails until a new call is in {@link CallRules} and in {@link CallExamples}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RoleAuthorizationTest {
+    /** Not OK, which would need a response message. */
+    private static final Status ACCEPTED = Status.ALREADY_EXISTS;
+
     private final TwoStacks cluster = new TwoStacks();
 
     @BeforeAll
     void start() throws Exception {
         cluster.start();
+        cluster.admit(new Grant(Role.VIEW, List.of("shop*"), List.of()));
     }
 
     @AfterAll
@@ -77,13 +80,14 @@ class RoleAuthorizationTest {
                         || (role.includes(example.role()) && (stack.equals("shop") || !example.namesStack()));
                 assertThat(call(accepting, role, example).getCode())
                         .as("%s calls %s with %s", role, example.method().getFullMethodName(), example.request())
-                        .isEqualTo(allowed ? Status.Code.OK : Status.Code.PERMISSION_DENIED);
+                        .isEqualTo(allowed ? ACCEPTED.getCode() : Status.Code.PERMISSION_DENIED);
             }
         }
     }
 
     @Test
     void theManagersOwnServicesAreGuarded() throws Exception {
+
         for (var example : CallExamples.of(cluster, "blog")) {
             boolean refused = example.namesStack() || example.role() != Role.VIEW;
             if (refused && !DaemonGrpc.SERVICE_NAME.equals(example.method().getServiceName())) {
@@ -117,16 +121,16 @@ class RoleAuthorizationTest {
             return new ServerCall.Listener<>() {
                 @Override
                 public void onHalfClose() {
-                    call.close(Status.OK, new Metadata());
+                    call.close(ACCEPTED, new Metadata());
                 }
             };
         });
     }
 
-    private static <Q, R> Status call(List<BindableService> services, Role role, CallExamples.Example<Q, R> example)
+    private <Q, R> Status call(List<BindableService> services, Role role, CallExamples.Example<Q, R> example)
             throws Exception {
         var grant = role == Role.ADMIN ? Grant.ADMIN : new Grant(role, List.of("shop*"), List.of());
-        try (var server = new ClientServer(services, new Caller.Client(new ClientId("c1"), "ci", "192.0.2.7", grant))) {
+        try (var server = new ClientServer(services, new Caller.Client(cluster.client(), "ci", "192.0.2.7", grant))) {
             var outcome = new CompletableFuture<Status>();
             var call = server.channel().newCall(example.method(), CallOptions.DEFAULT);
             call.start(

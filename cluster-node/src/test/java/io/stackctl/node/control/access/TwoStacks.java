@@ -3,7 +3,9 @@ package io.stackctl.node.control.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
@@ -19,15 +21,18 @@ import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.transport.PeerChannels;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Caller;
+import io.stackctl.node.trust.SigningRequest;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.NewService;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.TrustCodec;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.CreateContentRequest;
 import io.stackctl.wire.proto.CreateNetworkRequest;
 import io.stackctl.wire.proto.CreateServiceRequest;
+import io.stackctl.wire.proto.IssueClientCertificateRequest;
 import io.stackctl.wire.proto.NetworkSpecMessage;
 import io.stackctl.wire.proto.ServiceConductMessage;
 import java.time.Duration;
@@ -82,6 +87,25 @@ final class TwoStacks implements AutoCloseable {
                 "both services have a task",
                 LIMIT,
                 () -> manager.state().tasks().values().count() == 2);
+    }
+
+    /** Issues the certificate {@code ci}. */
+    void admit(Grant grant) throws Exception {
+        try (var server = new ClientServer(manager.services(), new Caller.Local())) {
+            var _ = ControlGrpc.newBlockingStub(server.channel())
+                    .issueScopedClientCertificate(IssueClientCertificateRequest.newBuilder()
+                            .setRequestId("admit")
+                            .setName("ci")
+                            .setLifeSeconds(Duration.ofDays(1).toSeconds())
+                            .setSigningRequest(
+                                    ByteString.copyFrom(SigningRequest.create().encoded()))
+                            .setGrant(TrustCodec.toMessage(grant))
+                            .build());
+        }
+    }
+
+    ClientId client() {
+        return manager.state().trust().orElseThrow().clients().getFirst().id();
     }
 
     static CreateNetworkRequest network(String stack) {
