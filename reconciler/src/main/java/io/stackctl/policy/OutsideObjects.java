@@ -7,6 +7,7 @@ import io.stackctl.policy.Permission.Kind;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
+import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.RunOnce;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
@@ -55,6 +56,7 @@ final class OutsideObjects {
         if (name.equals("host")) {
             add("networks", name, Kind.NAMESPACE, "network:host");
         } else if (!name.equals("none")
+                && !isIngress(name)
                 && !allOwned(
                         state.networks()
                                 .values()
@@ -62,6 +64,15 @@ final class OutsideObjects {
                         ownership::owns)) {
             add("networks", name, Kind.NETWORK, name);
         }
+    }
+
+    /** The planner itself attaches a service that publishes ports and has no network to the shared ingress network. */
+    private boolean isIngress(String name) {
+        return name.equals(NetworkSpec.INGRESS)
+                && state.networks()
+                        .values()
+                        .anyMatch(network ->
+                                network.name().equals(name) && network.stack().isEmpty());
     }
 
     private void volume(MountSpec mount) {

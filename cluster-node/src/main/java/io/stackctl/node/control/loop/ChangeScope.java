@@ -5,9 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.OwningStack;
 import io.stackctl.cluster.Stack;
 import io.stackctl.node.trust.Principal;
-import io.stackctl.plan.LoginPlans;
 import io.stackctl.spec.NetworkSpec;
-import io.stackctl.spec.RunOnce;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,23 +28,11 @@ final class ChangeScope {
                         stack(before, change)
                                 .filter(stack ->
                                         !stack.isEmpty() || stack(after, change).isEmpty()),
-                        stack(after, change),
-                        source(before, after, change)))
+                        stack(after, change)))
                 .flatMap(Optional::stream)
                 .filter(stack -> !principal.grant().covers(stack))
                 .findFirst()
                 .map(stack -> Refusal.of(Refusal.Kind.DENIED, principal.deniedStack(stack)));
-    }
-
-    /** Returns the stack of the service from which a new service was derived, because it inherits that one's registry credentials. */
-    private static Optional<String> source(ClusterState before, ClusterState after, Change change) {
-        if (!(change instanceof Change.PutService(var service))
-                || before.services().contains(service.id())) {
-            return Optional.empty();
-        }
-        return RunOnce.source(after.spec(service))
-                .flatMap(name -> LoginPlans.serviceId(after, name))
-                .flatMap(id -> OwningStack.of(after, id));
     }
 
     /** Returns the stack of the changed object; empty if the object is not in the state, or is created on behalf of all stacks. */

@@ -8,6 +8,7 @@ import io.grpc.MethodDescriptor;
 import io.stackctl.cluster.Grant.Role;
 import io.stackctl.wire.proto.AttachMessage;
 import io.stackctl.wire.proto.CommandsGrpc;
+import io.stackctl.wire.proto.CommitImageRequest;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
 import io.stackctl.wire.proto.DeployRequest;
@@ -16,6 +17,8 @@ import io.stackctl.wire.proto.DescribeStackRequest;
 import io.stackctl.wire.proto.EventsGrpc;
 import io.stackctl.wire.proto.ExecInput;
 import io.stackctl.wire.proto.ExecStart;
+import io.stackctl.wire.proto.FindBlobsRequest;
+import io.stackctl.wire.proto.ImagesGrpc;
 import io.stackctl.wire.proto.LabelContentRequest;
 import io.stackctl.wire.proto.ListServicesRequest;
 import io.stackctl.wire.proto.ListTasksRequest;
@@ -26,12 +29,14 @@ import io.stackctl.wire.proto.OperateRequest;
 import io.stackctl.wire.proto.OperationsGrpc;
 import io.stackctl.wire.proto.RebalanceRequest;
 import io.stackctl.wire.proto.RemoveContentsRequest;
+import io.stackctl.wire.proto.RemoveImageRequest;
 import io.stackctl.wire.proto.RemoveStacksRequest;
 import io.stackctl.wire.proto.RollbackServiceRequest;
 import io.stackctl.wire.proto.RollbackStackRequest;
 import io.stackctl.wire.proto.StackSpecMessage;
 import io.stackctl.wire.proto.TrustRulesGrpc;
 import io.stackctl.wire.proto.UpdateServiceRequest;
+import io.stackctl.wire.proto.UploadBlobPart;
 import io.stackctl.wire.proto.VolumesGrpc;
 import io.stackctl.wire.proto.WatchStackRequest;
 import java.io.ByteArrayInputStream;
@@ -60,6 +65,7 @@ final class CallExamples {
                         examples.stackWrites(),
                         examples.objectWrites(),
                         examples.exec(),
+                        examples.images(),
                         examples.administration())
                 .flatMap(List::stream)
                 .toList();
@@ -164,6 +170,28 @@ final class CallExamples {
                 empty(ControlGrpc.getCreateNetworkMethod(), ADMIN),
                 empty(ControlGrpc.getCreateSecretMethod(), ADMIN),
                 empty(ControlGrpc.getCreateConfigMethod(), ADMIN));
+    }
+
+    private List<Example<?, ?>> images() {
+        var upload = UploadBlobPart.newBuilder();
+        upload.getStartBuilder().setStack(stack);
+        return List.of(
+                empty(ImagesGrpc.getListImagesMethod(), VIEW),
+                named(
+                        ImagesGrpc.getFindBlobsMethod(),
+                        DEPLOY,
+                        FindBlobsRequest.newBuilder().setStack(stack).build()),
+                named(ImagesGrpc.getUploadBlobMethod(), DEPLOY, upload.build()),
+                named(
+                        ImagesGrpc.getCommitImageMethod(),
+                        DEPLOY,
+                        CommitImageRequest.newBuilder().setStack(stack).build()),
+                named(
+                        ImagesGrpc.getRemoveImageMethod(),
+                        DEPLOY,
+                        RemoveImageRequest.newBuilder().setStack(stack).build()),
+                empty(ImagesGrpc.getCommitImageMethod(), ADMIN),
+                empty(ImagesGrpc.getRemoveImageMethod(), ADMIN));
     }
 
     private List<Example<?, ?>> administration() {

@@ -16,8 +16,10 @@ import io.stackctl.cluster.Grant.Role;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.wire.proto.AgentsGrpc;
 import io.stackctl.wire.proto.DaemonGrpc;
+import io.stackctl.wire.proto.ImageSourceGrpc;
 import io.stackctl.wire.proto.RaftGrpc;
 import io.stackctl.wire.proto.RaftRequest;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -35,10 +38,11 @@ class RoleAuthorizationTest {
     /** Not OK, which would need a response message. */
     private static final Status ACCEPTED = Status.ALREADY_EXISTS;
 
-    private final TwoStacks cluster = new TwoStacks();
+    private TwoStacks cluster;
 
     @BeforeAll
-    void start() throws Exception {
+    void start(@TempDir Path images) throws Exception {
+        cluster = new TwoStacks(images);
         cluster.start();
         cluster.admit(new Grant(Role.VIEW, List.of("shop*"), List.of()));
     }
@@ -48,13 +52,14 @@ class RoleAuthorizationTest {
         cluster.close();
     }
 
-    /** Every service on the local socket, except the one for agents, which no client certificate can reach. */
+    /** Every service on the local socket, except those for agents, which no client certificate can reach. */
     private List<ServiceDescriptor> services() {
         return Stream.concat(
                         cluster.manager().services().stream()
                                 .map(service -> service.bindService().getServiceDescriptor()),
                         Stream.of(DaemonGrpc.getServiceDescriptor()))
-                .filter(service -> !service.getName().equals(AgentsGrpc.SERVICE_NAME))
+                .filter(service -> !List.of(AgentsGrpc.SERVICE_NAME, ImageSourceGrpc.SERVICE_NAME)
+                        .contains(service.getName()))
                 .toList();
     }
 

@@ -35,6 +35,7 @@ import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.IssueClientCertificateRequest;
 import io.stackctl.wire.proto.NetworkSpecMessage;
 import io.stackctl.wire.proto.ServiceConductMessage;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,12 +49,18 @@ final class TwoStacks implements AutoCloseable {
     private static final NodeId MANAGER = new NodeId("manager1");
 
     private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
-    private final ControlPlane manager = new ControlPlane(
-            new MemoryStore(),
-            new Peers(new Peer(MANAGER, 1), Optional::empty, PeerChannels.NONE, Optional.empty()),
-            new ImageDigests((_, _) -> Optional.empty()),
-            Optional::empty,
-            fatal::complete);
+    private final ControlPlane manager;
+
+    TwoStacks(Path images) {
+        manager = new ControlPlane(
+                new MemoryStore(),
+                new Peers(new Peer(MANAGER, 1), Optional::empty, PeerChannels.NONE, Optional.empty()),
+                new ImageDigests((_, _) -> Optional.empty()),
+                Optional::empty,
+                Optional.of(images),
+                Optional.empty(),
+                fatal::complete);
+    }
 
     void start() throws Exception {
         manager.start();
