@@ -2,6 +2,7 @@ package io.stackctl.reconcile;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
@@ -18,7 +19,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Assigns tasks to nodes, and records the reason on each task that cannot be scheduled. */
@@ -33,6 +36,7 @@ final class Placer implements Stage {
             return;
         }
         var loads = NodeLoads.of(draft.state(), draft.now());
+        draft.addresses().learn(draft.state(), mayNeedGateways(draft, candidates));
         // Tasks with data go first: they have the least choice.
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))));
@@ -43,10 +47,24 @@ final class Placer implements Stage {
         var others = byVolumes.getOrDefault(false, List.of());
         placeTogether(draft, loads, others);
         for (var candidate : others) {
-            if (!candidate.forerunners().isEmpty() || candidate.beside().isPresent()) {
+            if (!draft.full()
+                    && (!candidate.forerunners().isEmpty() || candidate.beside().isPresent())) {
                 placeAlone(draft, loads, candidate);
             }
         }
+    }
+
+    /** Loading the addresses of a network visits every task of the cluster, so all networks are loaded together. */
+    private static SortedSet<NetworkId> mayNeedGateways(Draft draft, List<Candidate> candidates) {
+        var networks = new TreeSet<NetworkId>();
+        candidates.forEach(candidate -> candidate.task().addresses().forEach(given -> networks.add(given.network())));
+        networks.removeIf(id -> draft.state()
+                .networks()
+                .get(id)
+                .filter(network ->
+                        network.gateways().size() < draft.state().nodes().size())
+                .isEmpty());
+        return networks;
     }
 
     private static List<Candidate> candidates(Draft draft) {

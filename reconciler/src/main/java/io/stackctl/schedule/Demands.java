@@ -4,23 +4,35 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.spec.NetworkSpec;
+import io.stackctl.spec.ServiceSpec;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 
 /** Caches the requirements of each spec in a state. */
 final class Demands {
     private final ClusterState state;
-    private final List<NetworkSpec> networks;
+    private final Map<String, List<NetworkSpec>> networks = new LinkedHashMap<>();
     private final List<Network> encrypted;
-    private final TreeMap<SpecKey, Demand> known = new TreeMap<>();
+    private final Map<SpecKey, Demand> known = new LinkedHashMap<>();
 
     Demands(ClusterState state) {
         this.state = state;
-        networks = state.networks().values().map(Network::spec).toList();
+        for (var network : state.networks()) {
+            networks.computeIfAbsent(network.name(), _ -> new ArrayList<>()).add(network.spec());
+        }
         encrypted = Demand.encrypted(state);
     }
 
     Demand of(SpecKey spec) {
-        return known.computeIfAbsent(spec, key -> Demand.of(state.spec(key), networks, encrypted));
+        return known.computeIfAbsent(spec, key -> of(state.spec(key)));
+    }
+
+    private Demand of(ServiceSpec spec) {
+        var attached = spec.networks().stream()
+                .flatMap(attachment -> networks.getOrDefault(attachment.network(), List.of()).stream())
+                .toList();
+        return Demand.of(spec, attached, encrypted);
     }
 }

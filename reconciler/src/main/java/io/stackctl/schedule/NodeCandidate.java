@@ -20,11 +20,11 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
      * {@code secluded} is true if a task on this node could not reach other nodes on one of the service's networks.
      * Such a node is the last choice, because all later tasks would have to run on it too.
      */
-    NodeCandidate(NodeLoad load, ServiceLoad service, int failures, boolean secluded) {
+    NodeCandidate(NodeLoad load, ServiceLoad service, int serviceTasks, int failures, boolean secluded) {
         this.secluded = secluded;
         this.load = load;
         this.service = service;
-        this.serviceTasks = service.tasks(load.index());
+        this.serviceTasks = serviceTasks;
         this.failures = failures < FAULTY ? 0 : failures;
     }
 

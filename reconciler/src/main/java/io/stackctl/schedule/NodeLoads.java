@@ -5,12 +5,19 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
+import io.stackctl.cluster.TaskId;
+import io.stackctl.cluster.TaskTable;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The loads of all nodes. Built from the state once per tick, updated as tasks are placed, and never reused in another
@@ -18,12 +25,17 @@ import java.util.TreeMap;
  */
 public final class NodeLoads {
     private final List<NodeLoad> nodes = new ArrayList<>();
-    private final TreeMap<NodeId, NodeLoad> byId = new TreeMap<>();
+    private final Map<NodeId, NodeLoad> byId = new LinkedHashMap<>();
+    private final Map<Demand, BitSet> suitable = new LinkedHashMap<>();
     private final TreeMap<ServiceId, ServiceLoad> services = new TreeMap<>();
     private final TreeMap<String, Partition> partitions = new TreeMap<>();
+    private final TaskTable tasks;
+    private final Instant now;
     private final Demands demands;
 
-    private NodeLoads(Demands demands, Iterable<Node> members) {
+    private NodeLoads(Demands demands, Iterable<Node> members, TaskTable tasks, Instant now) {
+        this.tasks = tasks;
+        this.now = now;
         this.demands = demands;
         var encrypted = new EncryptedNetworks();
         for (var node : members) {
@@ -35,22 +47,25 @@ public final class NodeLoads {
 
     /** Computes the current loads in one pass over all tasks. {@code now} determines which failures are recent. */
     public static NodeLoads of(ClusterState state, Instant now) {
-        var loads = new NodeLoads(new Demands(state), state.nodes());
-        state.tasks().byService().forEach((service, tasks) -> {
-            for (var task : tasks) {
+        var loads = new NodeLoads(new Demands(state), state.nodes(), state.tasks(), now);
+        for (var ofService : state.tasks().byService()) {
+            for (var task : ofService) {
                 if (task.alive()) {
-                    loads.add(task);
+                    loads.nodeOf(task).ifPresent(load -> load.take(loads.demand(task.spec()), task.wanted()));
                 }
             }
-            RecentFailures.count(tasks, now).forEach(failure -> loads.add(service, failure));
-        });
+        }
         return loads;
+    }
+
+    private Optional<NodeLoad> nodeOf(Task task) {
+        return task.node().map(byId::get);
     }
 
     /** The loads that the nodes would have if they were all up and ran no tasks. */
     static NodeLoads ofEmptyNodes(ClusterState state) {
         var up = state.nodes().values().map(NodeLoads::up).toList();
-        return new NodeLoads(new Demands(state), up);
+        return new NodeLoads(new Demands(state), up, TaskTable.EMPTY, state.at());
     }
 
     private static Node up(Node node) {
@@ -97,35 +112,58 @@ public final class NodeLoads {
         });
     }
 
-    private void add(ServiceId service, RecentFailures.Failure failure) {
-        var load = byId.get(failure.node());
-        if (load != null) {
-            service(service).failed(failure.version(), load.index(), failure.count());
-        }
+    /** Counted on first use, because a tick places the tasks of few services. */
+    private ServiceLoad service(ServiceId service) {
+        return services.computeIfAbsent(service, _ -> count(tasks.of(service)));
     }
 
-    private ServiceLoad service(ServiceId service) {
-        return services.computeIfAbsent(service, _ -> new ServiceLoad());
+    private ServiceLoad count(Table<TaskId, Task> ofService) {
+        var counted = new ServiceLoad();
+        for (var task : ofService) {
+            if (task.alive() && task.wanted()) {
+                nodeOf(task).ifPresent(load -> counted.add(load.index(), 1));
+            }
+        }
+        for (var failure : RecentFailures.count(ofService, now)) {
+            node(failure.node()).ifPresent(load -> counted.failed(failure.version(), load.index(), failure.count()));
+        }
+        return counted;
     }
 
     /** The node as a candidate for tasks of the spec. */
     Optional<NodeCandidate> seat(NodeId node, SpecKey spec) {
-        return node(node).map(load -> seat(load, service(spec.service()), spec));
+        var service = service(spec.service());
+        return node(node).map(load -> seat(load, service, service.tasks(load.index()), spec, demand(spec)));
     }
 
-    private NodeCandidate seat(NodeLoad node, ServiceLoad service, SpecKey spec) {
-        boolean secluded = !demand(spec).encrypted().isEmpty() && !node.node().encrypts();
-        return new NodeCandidate(node, service, service.failures(spec.version(), node.index()), secluded);
+    private static NodeCandidate seat(
+            NodeLoad node, ServiceLoad service, int serviceTasks, SpecKey spec, Demand demand) {
+        boolean secluded = !demand.encrypted().isEmpty() && !node.node().encrypts();
+        return new NodeCandidate(node, service, serviceTasks, service.failures(spec.version(), node.index()), secluded);
     }
 
     /** All nodes as candidates for tasks of the spec, in ID order. */
     List<NodeCandidate> seats(SpecKey spec) {
         var service = service(spec.service());
         var seats = new ArrayList<NodeCandidate>(nodes.size());
+        var demand = demand(spec);
+        var counts = service.tasksByNode(nodes.size());
         for (var node : nodes) {
-            seats.add(seat(node, service, spec));
+            seats.add(seat(node, service, counts[node.index()], spec, demand));
         }
         return seats;
+    }
+
+    /** Like {@link Filters#suits}, but evaluated once per node for all specs with equal demands. {@code seats} lists all nodes. */
+    Predicate<NodeCandidate> suits(Demand demand, List<NodeCandidate> seats) {
+        var passing = suitable.computeIfAbsent(demand, _ -> {
+            var found = new BitSet(seats.size());
+            seats.stream()
+                    .filter(Filters.suits(demand))
+                    .forEach(seat -> found.set(seat.load().index()));
+            return found;
+        });
+        return seat -> passing.get(seat.load().index());
     }
 
     /** The nodes partitioned by the given labels. */

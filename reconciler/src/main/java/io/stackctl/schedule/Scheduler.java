@@ -101,7 +101,7 @@ public final class Scheduler {
         }
         var seats = loads.seats(group.key());
         var partition = loads.partition(group.demand().placement().preferences());
-        var root = SpreadBranch.over(partition, seats, group.demand());
+        var root = SpreadBranch.over(partition, seats, loads.suits(group.demand(), seats));
         int placed = 0;
         for (var seat = root.take(group.demand()); seat.isPresent(); seat = root.take(group.demand())) {
             nodes.put(free.get(placed), seat.get().node().id());

@@ -13,6 +13,13 @@ final class ServiceLoad {
         return tasks.isEmpty() ? 0 : tasks.getOrDefault(node, 0);
     }
 
+    /** The task counts of all nodes, by index. */
+    int[] tasksByNode(int nodes) {
+        var counts = new int[nodes];
+        tasks.forEach((node, count) -> counts[node] = count);
+        return counts;
+    }
+
     int failures(SpecVersion version, int node) {
         if (failures.isEmpty()) {
             return 0;

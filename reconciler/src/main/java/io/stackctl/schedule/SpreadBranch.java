@@ -27,10 +27,6 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
     }
 
     /** Builds the tree for a partition of the nodes, omitting candidates that could never run the task. */
-    static SpreadBranch over(Partition partition, List<NodeCandidate> seats, Demand demand) {
-        return over(partition, seats, Filters.suits(demand));
-    }
-
     static SpreadBranch over(Partition partition, List<NodeCandidate> seats, Predicate<NodeCandidate> suits) {
         var branch = new SpreadBranch(partition.label());
         var own = new ArrayList<NodeCandidate>(partition.nodes().size());
