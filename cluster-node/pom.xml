@@ -16,6 +16,7 @@
     <dependency><groupId>io.stackctl</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>com.alipay.sofa</groupId><artifactId>jraft-parent</artifactId><type>pom</type></dependency>
     <dependency><groupId>com.alipay.sofa</groupId><artifactId>jraft-core</artifactId></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-services</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-dns</artifactId></dependency>
@@ -35,7 +36,6 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.stackctl</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -291,6 +291,10 @@ public final class ControlPlane implements AutoCloseable {
         return publisher.state();
     }
 
+    public boolean knowsLeader() {
+        return peers.leader().isPresent();
+    }
+
     public boolean leading() {
         return loop.leading();
     }

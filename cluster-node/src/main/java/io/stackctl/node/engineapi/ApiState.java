@@ -3,6 +3,7 @@ package io.stackctl.node.engineapi;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
+import io.stackctl.node.control.ControlPlane;
 import io.stackctl.node.docker.mount.SocketMount;
 import io.stackctl.node.engineapi.calls.DaemonState;
 import io.stackctl.node.engineapi.swarm.LocalNode;
@@ -44,7 +45,7 @@ public record ApiState(
     public Optional<EngineApi> serve(NodeConfig config, EventLoops loops, LocalServer server) {
         var socket = config.dockerSocket();
         try {
-            var api = EngineApi.start(socket, loops, config.engine(), server.dial(), this);
+            var api = EngineApi.start(socket, loops, config.engine(), server.dialInProcess(), this);
             reconnectTasks(socket);
             return Optional.of(api);
         } catch (IOException e) {
@@ -116,5 +117,14 @@ public record ApiState(
     @Override
     public List<NetworkAssignment> assignedNetworks() {
         return membership.get().map(Membership::assignedNetworks).orElse(List.of());
+    }
+
+    @Override
+    public boolean knowsLeader() {
+        return membership
+                .get()
+                .flatMap(Membership::manager)
+                .filter(ControlPlane::knowsLeader)
+                .isPresent();
     }
 }

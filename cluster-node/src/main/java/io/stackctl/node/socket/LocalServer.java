@@ -4,6 +4,10 @@ import io.grpc.BindableService;
 import io.grpc.HandlerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
+import io.grpc.ServerBuilder;
+import io.grpc.inprocess.AnonymousInProcessSocketAddress;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
@@ -28,10 +32,13 @@ public final class LocalServer implements AutoCloseable {
     private final Path socket;
     private final EventLoops loops;
     private final Server server;
+    private final Server inProcess;
     private final ExecutorService calls;
     private final SocketLock lock;
 
-    private LocalServer(Path socket, SocketLock lock, EventLoops loops, Server server, ExecutorService calls) {
+    private LocalServer(
+            Path socket, SocketLock lock, EventLoops loops, Server server, Server inProcess, ExecutorService calls) {
+        this.inProcess = inProcess;
         this.socket = socket;
         this.lock = lock;
         this.loops = loops;
@@ -46,31 +53,47 @@ public final class LocalServer implements AutoCloseable {
         try {
             // An existing socket file was left by a killed daemon: a running daemon would hold the lock.
             Files.deleteIfExists(socket);
-            var server = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toString()))
+            var onSocket = NettyServerBuilder.forAddress(new DomainSocketAddress(socket.toString()))
                     .channelType(EpollServerDomainSocketChannel.class)
                     .bossEventLoopGroup(loops.group())
                     .workerEventLoopGroup(loops.group())
                     .maxInboundMessageSize(Limits.MESSAGE_BYTES)
                     .maxInboundMetadataSize(MetadataLimit.BYTES)
-                    .intercept(new StatusTruncator())
-                    .intercept(new ResponseFieldFilter())
                     .keepAliveTime(Limits.CLIENT_SILENCE.toSeconds(), TimeUnit.SECONDS)
                     .keepAliveTimeout(Limits.CLIENT_ANSWER.toSeconds(), TimeUnit.SECONDS)
-                    .executor(calls)
-                    .intercept(Caller.local())
-                    .protocolNegotiator(LocalCallers.negotiator())
-                    .intercept(new LocalCallers())
-                    .addService(always)
-                    .fallbackHandlerRegistry(switched)
-                    .build()
-                    .start();
+                    .protocolNegotiator(LocalCallers.negotiator());
+            var server = serve(onSocket, calls, always, switched);
             SocketPermissions.apply(socket);
-            return new LocalServer(socket, lock, loops, server, calls);
+            var inProcess = serve(
+                    InProcessServerBuilder.forAddress(new AnonymousInProcessSocketAddress()), calls, always, switched);
+            return new LocalServer(socket, lock, loops, server, inProcess, calls);
         } catch (IOException e) {
             calls.shutdownNow();
             lock.close();
             throw new StoreException("cannot listen on " + socket + ": " + e.getMessage(), e);
         }
+    }
+
+    private static Server serve(
+            ServerBuilder<?> transport, ExecutorService calls, BindableService always, HandlerRegistry switched)
+            throws IOException {
+        return transport
+                .intercept(new StatusTruncator())
+                .intercept(new ResponseFieldFilter())
+                .executor(calls)
+                .intercept(Caller.local())
+                .intercept(new LocalCallers())
+                .addService(always)
+                .fallbackHandlerRegistry(switched)
+                .build()
+                .start();
+    }
+
+    /** Opens a channel to the same services that skips HTTP/2, serialization and the event loops. */
+    public ManagedChannel dialInProcess() {
+        return InProcessChannelBuilder.forAddress(inProcess.getListenSockets().getFirst())
+                .intercept(MetadataLimit.told(), LocalCallers.onBehalf())
+                .build();
     }
 
     /** Opens a channel to this server, for the node's own agent. */
@@ -87,6 +110,8 @@ public final class LocalServer implements AutoCloseable {
 
     @Override
     public void close() {
+        // Its only client, the Docker API, is closed first.
+        inProcess.shutdownNow();
         server.shutdown();
         try {
             if (!server.awaitTermination(1, TimeUnit.SECONDS)) {

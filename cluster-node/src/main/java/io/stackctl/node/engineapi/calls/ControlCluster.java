@@ -93,4 +93,13 @@ public final class ControlCluster implements Cluster {
     public List<NetworkAssignment> assignedNetworks() {
         return daemon.assignedNetworks();
     }
+
+    @Override
+    public void requireLeader() throws ApiException, InterruptedException {
+        checkManaging();
+        if (!daemon.knowsLeader()) {
+            // Waits for an election.
+            var _ = state();
+        }
+    }
 }

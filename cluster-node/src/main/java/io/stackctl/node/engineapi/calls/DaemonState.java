@@ -31,4 +31,7 @@ public interface DaemonState {
 
     /** Returns the networks in this node's desired state. */
     List<NetworkAssignment> assignedNetworks();
+
+    /** Whether this node is a manager that currently knows a leader. Contacts no other node. */
+    boolean knowsLeader();
 }

@@ -63,7 +63,7 @@ final class ContentWrites implements SwarmEndpoints.Group {
     private ApiResponse create(ObjectKind kind, ApiRequest request) throws ApiException, InterruptedException {
         var body = new RequestObject(kind == ObjectKind.SECRET ? "SecretSpec" : "ConfigSpec", Bodies.read(request));
         // Fail here with the correct status if this node is not a manager, before the secret is sent anywhere.
-        var _ = cluster.state();
+        cluster.requireLeader();
         try {
             if (!body.part("Driver").text("Name").isEmpty()) {
                 throw ApiException.invalid("secret drivers are not supported: provide the secret's data directly");
