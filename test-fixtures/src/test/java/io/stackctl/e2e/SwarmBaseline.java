@@ -61,6 +61,15 @@ final class SwarmBaseline implements AutoCloseable {
                         .isEmpty());
     }
 
+    /** Waits until a removed network is gone, so that its name is free again. */
+    void awaitNoNetwork(String name) {
+        Await.until(
+                "network " + name + " is gone",
+                LIMIT,
+                () -> engine.client().listNetworksCmd().exec().stream()
+                        .noneMatch(network -> name.equals(network.getName())));
+    }
+
     /** Leaves the swarm, which removes everything in it. Removing objects first would occasionally be refused. */
     @Override
     public void close() throws IOException {

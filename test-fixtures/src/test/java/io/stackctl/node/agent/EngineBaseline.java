@@ -50,10 +50,15 @@ public final class EngineBaseline implements AutoCloseable {
 
     /** Creates the network, creates and starts the containers, and returns the elapsed time. */
     public Duration start(int replicas, String image) throws Exception {
+        return start(replicas, image, AgentLimits.STARTS_IN_FLIGHT);
+    }
+
+    /** Like {@link #start(int, String)}, with this many containers at a time. */
+    public Duration start(int replicas, String image, int concurrency) throws Exception {
         var picture = picture(replicas, image);
         long begin = System.nanoTime();
         runtime.ensureNetwork(picture.networks().values().iterator().next());
-        try (var executor = Executors.newFixedThreadPool(AgentLimits.STARTS_IN_FLIGHT)) {
+        try (var executor = Executors.newFixedThreadPool(concurrency)) {
             var starts = new ArrayList<Future<?>>();
             for (var task : picture.tasks().values()) {
                 starts.add(executor.submit(() -> start(task, picture)));
