@@ -259,6 +259,11 @@ public record ClusterSettings(
         return copy(copy -> copy.lastSubnet = Optional.of(given));
     }
 
+    /** Ignores the position of the subnet allocator, which every new network advances. */
+    public boolean equalsExceptLastSubnet(ClusterSettings other) {
+        return equals(other) || copy(copy -> copy.lastSubnet = other.lastSubnet).equals(other);
+    }
+
     public ClusterSettings withFormat(int written) {
         return copy(copy -> copy.format = written);
     }

@@ -36,6 +36,11 @@ public record ClusterState(
         Table<String, LocalVolume> volumes,
         Table<String, StoredImage> images) {
 
+    public ClusterState {
+        secrets = secrets.indexed(ContentIndex.SECRETS);
+        configs = configs.indexed(ContentIndex.CONFIGS);
+    }
+
     /** A state without quarantines, volumes and images. */
     public ClusterState(
             Revision revision,

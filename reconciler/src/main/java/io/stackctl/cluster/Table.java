@@ -44,12 +44,15 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         }
     }
 
-    private static final Table<?, ?> EMPTY = new Table<>(null);
+    private static final Table<?, ?> EMPTY = new Table<>(null, null);
 
     private final @Nullable Row<K, V> root;
 
-    private Table(@Nullable Row<K, V> root) {
+    private final @Nullable TableIndex<K, V> index;
+
+    private Table(@Nullable Row<K, V> root, @Nullable TableIndex<K, V> index) {
         this.root = root;
+        this.index = index;
     }
 
     @SuppressWarnings("unchecked") // An empty table holds no key and no value.
@@ -84,7 +87,10 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
     /** Returns a table with the row added or replaced, or this table if it already holds the identical object. */
     public Table<K, V> with(K key, V value) {
         var next = put(root, key, Objects.requireNonNull(value));
-        return next == root ? this : new Table<>(next);
+        if (next == root) {
+            return this;
+        }
+        return new Table<>(next, index == null ? null : unindexed(index, key).with(key, value));
     }
 
     /** Returns a table without the row, or this table if the key is absent. */
@@ -93,7 +99,31 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         if (next == root) {
             return this;
         }
-        return next == null ? empty() : new Table<>(next);
+        if (index != null) {
+            return new Table<>(next, unindexed(index, key));
+        }
+        return next == null ? empty() : new Table<>(next, null);
+    }
+
+    private TableIndex<K, V> unindexed(TableIndex<K, V> current, K key) {
+        return get(key).map(old -> current.without(key, old)).orElse(current);
+    }
+
+    /** Returns an equal table that maintains this index, as do all tables derived from it. */
+    @SuppressWarnings("ReferenceEquality") // Definitions are constants.
+    Table<K, V> indexed(TableIndex.Definition<V> definition) {
+        if (index != null && index.definition() == definition) {
+            return this;
+        }
+        var built = new TableIndex<K, V>(definition);
+        for (var row : rows(root)) {
+            built = built.with(row.getKey(), row.getValue());
+        }
+        return new Table<>(root, built);
+    }
+
+    TableIndex<K, V> index() {
+        return Objects.requireNonNull(index, "the table has no index");
     }
 
     /** Rows in key order. */

@@ -1,6 +1,7 @@
 package io.stackctl.plan;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.ContentIndex;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
@@ -50,17 +51,21 @@ record ContentRow(
 
     /** All objects of the kind, except those of a stack that is being removed. */
     static Stream<ContentRow> live(ClusterState state, ObjectKind kind) {
+        return live(state, kind, state.secrets().values(), state.configs().values());
+    }
+
+    private static Stream<ContentRow> live(
+            ClusterState state, ObjectKind kind, Stream<StoredSecret> secrets, Stream<StoredConfig> configs) {
         var rows = switch (kind) {
-            case SECRET -> state.secrets().values().map(ContentRow::of);
-            case CONFIG -> state.configs().values().map(ContentRow::of);
+            case SECRET -> secrets.map(ContentRow::of);
+            case CONFIG -> configs.map(ContentRow::of);
             case SERVICE, NETWORK, STACK -> throw new IllegalArgumentException("not a secret or config: " + kind);
         };
         return rows.filter(row -> !Owners.dying(state, row.stack()));
     }
 
     static List<ContentRow> named(ClusterState state, ObjectKind kind, String name) {
-        return live(state, kind)
-                .filter(row -> row.name().equals(name))
+        return live(state, kind, ContentIndex.secrets(state, name), ContentIndex.configs(state, name))
                 .sorted(NEWEST_LAST)
                 .toList();
     }

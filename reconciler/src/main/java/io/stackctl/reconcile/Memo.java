@@ -4,6 +4,9 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.StackId;
+import io.stackctl.cluster.StoredConfig;
+import io.stackctl.cluster.StoredSecret;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
@@ -15,10 +18,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /*
  * A tick is a function of its inputs, so a service that needed nothing in the last tick needs nothing now if its inputs
- * are the same objects. Its inputs are the service, its tasks, the nodes, the settings, the stacks and, if it depends
+ * are the same objects. Its inputs are the service, its tasks, the nodes, the settings, its stack and, if it depends
  * on them, the nodes' applied revisions and the time. A spec never changes under its key. A service that waits for
  * anything else, such as capacity, is examined in every tick. Comparing by identity is safe: at worst, an equal but
  * distinct object is examined again. Services and their tasks are both in ID order and are iterated together, so a tick
@@ -36,7 +41,13 @@ public final class Memo {
     private record Quiet(
             Service service, Table<TaskId, Task> tasks, Optional<Instant> wakeAt, Optional<Revision> followed) {}
 
+    /** The conditions of all sleeping services together, so that a write that concerns no service visits none. */
+    private record AllQuiet(Optional<Instant> wakeAt, Optional<Revision> followed) {}
+
     private List<Quiet> quiet = List.of();
+    /** Present while every service of {@link #looked} is asleep. */
+    private Optional<AllQuiet> allQuiet = Optional.empty();
+
     private Optional<ClusterState> looked = Optional.empty();
     private Optional<ClusterState> swept = Optional.empty();
     private Optional<Instant> sweepAt = Optional.empty();
@@ -58,14 +69,29 @@ public final class Memo {
         boolean sweeps = !swept.map(before -> sameObjects(before, state)).orElse(false)
                 || sweepAt.map(when -> !observed.now().isBefore(when)).orElse(false)
                 || answersAt.map(when -> !observed.now().isBefore(when)).orElse(false);
+        if (!sweeps) {
+            // Keeps the next comparison as small as the next transaction.
+            swept = Optional.of(state);
+        }
+        var clusterAt = sweeps ? Optional.<Instant>empty() : WakeConditions.earliest(sweepAt, answersAt);
+        var still = allQuiet.filter(all -> same && allSleep(all, state, observed));
+        if (still.isPresent()) {
+            return new Agenda(
+                    List.of(),
+                    sweeps,
+                    WakeConditions.earliest(clusterAt, still.get().wakeAt()));
+        }
+        allQuiet = Optional.empty();
         if (!same) {
             quiet = List.of();
             return new Agenda(state.services().keys().toList(), sweeps, Optional.empty());
         }
         var followed = NodeSyncProgress.of(state, observed).followed();
+        var restated = changedStacks(looked.orElseThrow(), state);
         var awake = new ArrayList<ServiceId>();
         var sleeping = new ArrayList<Quiet>(quiet.size());
-        Optional<Instant> wakeAt = sweeps ? Optional.empty() : WakeConditions.earliest(sweepAt, answersAt);
+        var wakeAt = Optional.<Instant>empty();
+        boolean follows = false;
         var tasks = new TasksInOrder(state);
         int next = 0;
         for (var service : state.services()) {
@@ -73,15 +99,41 @@ public final class Memo {
             while (next < quiet.size() && quiet.get(next).service().id().compareTo(service.id()) < 0) {
                 next++;
             }
-            if (next < quiet.size() && sleeps(quiet.get(next), service, own, followed, observed.now())) {
+            if (next < quiet.size()
+                    && sleeps(quiet.get(next), service, own, followed, observed.now())
+                    && service.stack().filter(restated::contains).isEmpty()) {
                 sleeping.add(quiet.get(next));
                 wakeAt = WakeConditions.earliest(wakeAt, quiet.get(next).wakeAt());
+                follows |= quiet.get(next).followed().isPresent();
             } else {
                 awake.add(service.id());
             }
         }
         quiet = sleeping;
-        return new Agenda(awake, sweeps, wakeAt);
+        looked = Optional.of(state);
+        if (awake.isEmpty()) {
+            allQuiet = Optional.of(new AllQuiet(wakeAt, follows ? Optional.of(followed) : Optional.empty()));
+        }
+        return new Agenda(awake, sweeps, WakeConditions.earliest(clusterAt, wakeAt));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
+    private boolean allSleep(AllQuiet all, ClusterState state, Observed observed) {
+        var before = looked.orElseThrow();
+        return before.services() == state.services()
+                && before.tasks() == state.tasks()
+                && before.stacks() == state.stacks()
+                && all.wakeAt().map(observed.now()::isBefore).orElse(true)
+                && all.followed()
+                        .map(known -> known.equals(
+                                NodeSyncProgress.of(state, observed).followed()))
+                        .orElse(true);
+    }
+
+    private static SortedSet<StackId> changedStacks(ClusterState before, ClusterState now) {
+        var changed = new TreeSet<StackId>();
+        before.stacks().forEachChange(now.stacks(), (id, _) -> changed.add(id), changed::add);
+        return changed;
     }
 
     @SuppressWarnings("ReferenceEquality") // Anything but the identical objects from the last tick is examined again.
@@ -96,20 +148,36 @@ public final class Memo {
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
     private static boolean sameSurroundings(ClusterState before, ClusterState now) {
         return before.nodes() == now.nodes()
-                && before.settings() == now.settings()
-                && before.stacks() == now.stacks()
+                && before.settings().equalsExceptLastSubnet(now.settings())
                 && before.volumes() == now.volumes();
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
     private static boolean sameObjects(ClusterState before, ClusterState now) {
         return sameSurroundings(before, now)
+                && before.settings() == now.settings()
+                && before.stacks() == now.stacks()
                 && before.services() == now.services()
                 && before.specs() == now.specs()
                 && before.networks() == now.networks()
-                && before.secrets() == now.secrets()
-                && before.configs() == now.configs()
+                && onlyGainedStandalone(before.secrets(), now.secrets(), StoredSecret::stack)
+                && onlyGainedStandalone(before.configs(), now.configs(), StoredConfig::stack)
                 && before.logins() == now.logins();
+    }
+
+    /** A sweep removes only the secrets and configs of stacks, so a new standalone one gives it no work. */
+    private static <K extends Comparable<K>, V> boolean onlyGainedStandalone(
+            Table<K, V> before, Table<K, V> now, Function<V, Optional<StackId>> owner) {
+        var others = new ArrayList<K>();
+        before.forEachChange(
+                now,
+                (key, row) -> {
+                    if (owner.apply(row).isPresent() || before.contains(key)) {
+                        others.add(key);
+                    }
+                },
+                others::add);
+        return others.isEmpty();
     }
 
     /** Records the services for which the finished draft had no work. */

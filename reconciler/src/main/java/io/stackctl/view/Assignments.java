@@ -1,6 +1,7 @@
 package io.stackctl.view;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.ContentIndex;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
@@ -72,20 +73,14 @@ final class Assignments {
 
     private static Optional<StoredSecret> secret(ClusterState state, FileReference reference, Task task) {
         return pinned(
-                newestFor(
-                        task,
-                        state.secrets().values().filter(secret -> secret.name().equals(reference.name())),
-                        StoredSecret::createdAt),
+                newestFor(task, ContentIndex.secrets(state, reference.name()), StoredSecret::createdAt),
                 secret -> secret.version().value(),
                 reference);
     }
 
     private static Optional<StoredConfig> config(ClusterState state, FileReference reference, Task task) {
         return pinned(
-                newestFor(
-                        task,
-                        state.configs().values().filter(config -> config.name().equals(reference.name())),
-                        StoredConfig::createdAt),
+                newestFor(task, ContentIndex.configs(state, reference.name()), StoredConfig::createdAt),
                 config -> config.version().value(),
                 reference);
     }

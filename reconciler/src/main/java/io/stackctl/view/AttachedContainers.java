@@ -31,8 +31,9 @@ final class AttachedContainers {
     }
 
     static List<AttachedContainer> on(ClusterState state, NetworkId network) {
-        return state.nodes()
-                .keys()
+        // Only a node with a range on the network can have containers on it.
+        return state.networks().get(network).stream()
+                .flatMap(found -> found.ranges().keySet().stream())
                 .flatMap(node -> of(state, node).stream())
                 .filter(attached -> attached.network().equals(network))
                 .toList();

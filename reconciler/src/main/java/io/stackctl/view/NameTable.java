@@ -7,6 +7,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Table;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.NetworkAttachment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -37,12 +38,15 @@ final class NameTable {
             }
         });
         var result = all;
-        for (var network : all.keys().toList()) {
-            var table = result.get(network).orElse(Table.empty());
+        var left = new ArrayList<NetworkId>();
+        all.forEach((network, table) -> {
             if (table.contains(id) && !own.containsKey(network)) {
-                result = result.with(network, table.without(id));
-                named.add(network);
+                left.add(network);
             }
+        });
+        for (var network : left) {
+            result = result.with(network, all.get(network).orElseThrow().without(id));
+            named.add(network);
         }
         for (var entry : own.entrySet()) {
             var table = result.get(entry.getKey()).orElse(Table.empty());

@@ -108,7 +108,7 @@ public record PictureDelta(
             var old = before.zones().get(network);
             if (old == null) {
                 zones.put(network, zone);
-            } else {
+            } else if (!isSame(old, zone)) {
                 names.put(network, comparisons.between(old, zone, NAMES));
             }
         });
@@ -246,5 +246,10 @@ public record PictureDelta(
         merged.putAll(put);
         merged.keySet().removeAll(removed);
         return merged;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Zones keeps an unchanged zone as the same object.
+    private static boolean isSame(DnsZone before, DnsZone after) {
+        return before == after;
     }
 }

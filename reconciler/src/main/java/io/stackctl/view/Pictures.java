@@ -6,6 +6,7 @@ import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
@@ -143,8 +144,8 @@ public record Pictures(
                         Change.NoteUse _ -> {}
             }
         }
-        networks.forEach(id -> services.addAll(renamed(after, id)));
         tasks.addAll(mounting(deleted));
+        services.addAll(renamed(after, networks));
         var bridged = NodeBridges.changed(state, after, networks, moved);
         var joined = new TreeSet<NetworkId>();
         var attached = attached(withoutBridges(bridged), after, moved, joined);
@@ -270,11 +271,32 @@ public record Pictures(
      * The services for which a network name may now refer to a different network. Empty if the network only got
      * addresses.
      */
-    private List<ServiceId> renamed(ClusterState after, NetworkId id) {
-        var was =
-                state.networks().get(id).filter(network -> !network.removing()).map(Network::name);
-        var is = after.networks().get(id).filter(network -> !network.removing()).map(Network::name);
-        return was.equals(is) ? List.of() : after.services().keys().toList();
+    private List<ServiceId> renamed(ClusterState after, Collection<NetworkId> networks) {
+        var changed = new TreeSet<String>();
+        for (var id : networks) {
+            var was = state.networks()
+                    .get(id)
+                    .filter(network -> !network.removing())
+                    .map(Network::name);
+            var is = after.networks()
+                    .get(id)
+                    .filter(network -> !network.removing())
+                    .map(Network::name);
+            if (!was.equals(is)) {
+                was.ifPresent(changed::add);
+                is.ifPresent(changed::add);
+            }
+        }
+        if (changed.isEmpty()) {
+            return List.of();
+        }
+        return after.services()
+                .values()
+                .filter(service -> after.specs().get(service.spec()).stream()
+                        .flatMap(spec -> spec.networks().stream())
+                        .anyMatch(attachment -> changed.contains(attachment.network())))
+                .map(Service::id)
+                .toList();
     }
 
     /** The desired state of the node. */

@@ -4,8 +4,10 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.view.Comparisons;
 import io.stackctl.view.DnsZone;
 import io.stackctl.view.Frontend;
+import io.stackctl.view.LastChanges;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.view.Pictures;
@@ -31,8 +33,10 @@ final class DesiredStateConsistent implements Invariant {
 
     @Override
     public void committed(World world, List<Change> changes) {
+        var before = followed;
         followed = Optional.of(followed.map(pictures -> pictures.next(world.state, changes))
                 .orElseGet(() -> Pictures.of(world.state)));
+        checkLastChanges(world, before, followed.orElseThrow());
         if (++transactions % EVERY == 0) {
             compare(world);
         }
@@ -41,6 +45,20 @@ final class DesiredStateConsistent implements Invariant {
     @Override
     public void atTheEnd(World world) {
         compare(world);
+    }
+
+    /** A session skips a revision that does not concern its node. Checks one node per transaction, in turn. */
+    private void checkLastChanges(World world, Optional<Pictures> before, Pictures after) {
+        var nodes = world.state.nodes().keys().toList();
+        if (before.isEmpty() || nodes.isEmpty()) {
+            return;
+        }
+        var node = nodes.get(transactions % nodes.size());
+        var known = before.get().picture(node);
+        if (!LastChanges.everything(known.revision()).next(before.get(), after).concern(known)) {
+            var delta = PictureDelta.inDetail(known, after.picture(node));
+            Violation.unless(delta.isEmpty(), "node %s would miss the change %s", node, delta);
+        }
     }
 
     private void compare(World world) {
@@ -93,7 +111,8 @@ final class DesiredStateConsistent implements Invariant {
     /** Sends the state as an agent receives it: in full at first, then as deltas. */
     private void tell(NodeId node, NodePicture picture) {
         var before = Optional.ofNullable(told.get(node));
-        var message = before.map(old -> DesiredNodeStateCodec.toMessage(PictureDelta.inDetail(old, picture)))
+        var message = before.map(old -> DesiredNodeStateCodec.toMessage(
+                        PictureDelta.inDetail(old, picture), old.transit(), Comparisons.ANEW))
                 .orElseGet(() -> DesiredNodeStateCodec.toMessage(picture))
                 .setRevision(picture.revision().value())
                 .build();

@@ -29,6 +29,20 @@ public final class NodeLimits {
      */
     public static final Duration MEET_LEADER = Duration.ofSeconds(15);
 
-    /** Maximum number of nodes in a cluster. */
-    public static final int NODES = 10_000;
+    /** Maximum number of nodes in a cluster: the size in the scale benchmark, with room for managers and for replacing nodes. */
+    public static final int NODES = 2_500;
+
+    /** {@link #FIND_LEADER}, extended above 500 nodes: probing thousands of nodes takes a busy leader longer. */
+    public static Duration findLeader(int nodes) {
+        return atLeast(FIND_LEADER, Duration.ofMillis(10L * nodes));
+    }
+
+    /** {@link #MEET_LEADER}, extended above 250 nodes: each node needs a TLS handshake and its complete desired state. */
+    public static Duration meetLeader(int nodes) {
+        return atLeast(MEET_LEADER, Duration.ofMillis(60L * nodes));
+    }
+
+    private static Duration atLeast(Duration least, Duration wanted) {
+        return wanted.compareTo(least) > 0 ? wanted : least;
+    }
 }

@@ -10,10 +10,12 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.AssignedFile;
+import io.stackctl.view.Comparisons;
 import io.stackctl.view.NetworkAssignment;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
 import io.stackctl.view.TaskAssignment;
+import io.stackctl.view.Transit;
 import io.stackctl.view.Tunnel;
 import io.stackctl.wire.proto.AssignedFileMessage;
 import io.stackctl.wire.proto.Assignments;
@@ -48,6 +50,11 @@ public final class DesiredNodeStateCodec {
 
     /** Encodes the changes since the previously sent state. */
     public static Assignments.Builder toMessage(PictureDelta delta) {
+        return toMessage(delta, Optional.empty(), Comparisons.ANEW);
+    }
+
+    /** {@code known}: the routing mesh that the receiver has, if it accepts changes to it instead of the complete list of nodes. */
+    public static Assignments.Builder toMessage(PictureDelta delta, Optional<Transit> known, Comparisons comparisons) {
         var message = Assignments.newBuilder();
         delta.tasks().values().forEach(task -> message.addTasks(task(task)));
         delta.removedTasks().forEach(key -> message.addRemovedTasks(text(key)));
@@ -57,7 +64,9 @@ public final class DesiredNodeStateCodec {
         delta.removedZones().forEach(id -> message.addRemovedZones(id.value()));
         FrontendCodec.add(message, delta);
         EndpointCodec.add(message, delta);
-        delta.transit().map(EndpointCodec::toMessage).ifPresent(message::setTransit);
+        delta.transit()
+                .map(transit -> TransitCodec.toMessage(transit, known, comparisons))
+                .ifPresent(message::setTransit);
         VirtualIpCodec.add(message, delta.services());
         return message;
     }
@@ -71,11 +80,11 @@ public final class DesiredNodeStateCodec {
             var base = checked.getComplete() ? Optional.<NodePicture>empty() : before;
             var from = base.orElse(
                     new NodePicture(Revision.ZERO, node, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), List.of()));
-            return delta(checked).appliedTo(from, new Revision(checked.getRevision()));
+            return delta(checked, from.transit()).appliedTo(from, new Revision(checked.getRevision()));
         });
     }
 
-    private static PictureDelta delta(Assignments message) throws DecodeException {
+    private static PictureDelta delta(Assignments message, Optional<Transit> known) throws DecodeException {
         var tasks = new TreeMap<TaskKey, TaskAssignment>();
         for (var task : message.getTasksList()) {
             var read = task(task);
@@ -99,7 +108,10 @@ public final class DesiredNodeStateCodec {
                 FrontendCodec.whole(message),
                 EndpointCodec.put(message),
                 EndpointCodec.removed(message),
-                Decoding.when(message.hasTransit(), message.getTransit(), EndpointCodec::transit),
+                Decoding.when(
+                        message.hasTransit(),
+                        message.getTransit(),
+                        transit -> TransitCodec.fromMessage(transit, known)),
                 VirtualIpCodec.read(message),
                 ZoneCodec.changes(message),
                 FrontendCodec.changes(message));

@@ -2,6 +2,7 @@ package io.stackctl.node.control.api;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Service;
+import io.stackctl.plan.TaskCounts;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
@@ -33,7 +34,7 @@ final class RequestLimits {
         for (var spec : requested) {
             refuse(SpecLimits.check(spec, Optional.ofNullable(existing.get(spec.name()))));
         }
-        checkTotal("replicas", SpecLimits.CLUSTER_REPLICAS, SpecLimits::replicas, existing, requested);
+        checkTotal("replicas", SpecLimits.CLUSTER_REPLICAS, spec -> replicas(spec, state), existing, requested);
         checkTotal(
                 "ports in ingress mode",
                 SpecLimits.CLUSTER_INGRESS_PORTS,
@@ -41,6 +42,10 @@ final class RequestLimits {
                 existing,
                 requested);
         checkTotal("services", SpecLimits.CLUSTER_SERVICES, _ -> 1, existing, requested);
+    }
+
+    private static long replicas(ServiceSpec spec, ClusterState state) {
+        return spec.mode().onEachNode() ? TaskCounts.wanted(state, spec) : SpecLimits.replicas(spec);
     }
 
     private static long ingressPorts(ServiceSpec spec) {

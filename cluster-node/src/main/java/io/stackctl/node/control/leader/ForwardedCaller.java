@@ -7,7 +7,7 @@ import io.stackctl.cluster.ClientId;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.node.control.request.Certificates;
+import io.stackctl.node.control.loop.ManagerAddresses;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.wire.ManagersHeader;
 import java.time.InstantSource;
@@ -100,7 +100,7 @@ public final class ForwardedCaller {
     /** Returns the header that lists the managers' addresses for a remote CLI. */
     Metadata managers() {
         var headers = new Metadata();
-        headers.put(ManagersHeader.KEY, String.join(",", Certificates.managers(state.get())));
+        headers.put(ManagersHeader.KEY, String.join(",", ManagerAddresses.of(state.get())));
         return headers;
     }
 

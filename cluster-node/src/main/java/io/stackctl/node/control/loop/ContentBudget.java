@@ -2,6 +2,7 @@ package io.stackctl.node.control.loop;
 
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.ContentIndex;
 import io.stackctl.cluster.Node;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +35,7 @@ public record ContentBudget(long bytes) {
         if (added == 0) {
             return Optional.empty();
         }
-        long wanted = held(state) + added;
+        long wanted = ContentIndex.bytes(state) + added;
         var smallest = smallestManager(state).filter(manager -> room(manager.heapBytes()) < bytes);
         long room = smallest.map(manager -> room(manager.heapBytes())).orElse(bytes);
         if (wanted <= room) {
@@ -56,7 +57,7 @@ public record ContentBudget(long bytes) {
      * configs.
      */
     public static Optional<String> tooSmall(ClusterState state, Node.Description machine) {
-        long held = held(state);
+        long held = ContentIndex.bytes(state);
         return machine.heapBytes() <= 0 || held <= room(machine.heapBytes())
                 ? Optional.empty()
                 : Optional.of("the swarm's secrets and configs use " + held / MEBIBYTE + " MiB, but "
@@ -71,11 +72,6 @@ public record ContentBudget(long bytes) {
                 .map(Node::description)
                 .filter(description -> description.heapBytes() > 0)
                 .min(Comparator.comparingLong(Node.Description::heapBytes));
-    }
-
-    private static long held(ClusterState state) {
-        return state.secrets().values().mapToLong(it -> it.sealed().size()).sum()
-                + state.configs().values().mapToLong(it -> it.content().size()).sum();
     }
 
     private static long size(Change change) {

@@ -11,8 +11,11 @@ import io.stackctl.reconcile.Observed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -21,7 +24,10 @@ import java.util.TreeMap;
  */
 final class NodeLiveness {
     private final Instant since;
-    private final TreeMap<NodeId, LivenessRecord> seats = new TreeMap<>();
+    private final Map<NodeId, LivenessRecord> seats = new HashMap<>();
+
+    /** The reconciler's view of {@link #seats}. Kept sorted, because it is copied for every turn. */
+    private final SortedMap<NodeId, Observed.NodeSight> sights = new TreeMap<>();
 
     /**
      * The leader's liveness record for a node.
@@ -55,7 +61,7 @@ final class NodeLiveness {
     }
 
     void joined(NodeId node, long session, Instant now) {
-        seats.put(node, new LivenessRecord(session, true, Optional.empty(), Optional.empty(), now, now, Revision.ZERO));
+        record(node, new LivenessRecord(session, true, Optional.empty(), Optional.empty(), now, now, Revision.ZERO));
     }
 
     /**
@@ -70,7 +76,7 @@ final class NodeLiveness {
             return Optional.empty();
         }
         var time = back.map(NodeLiveness::granted);
-        seats.put(node, new LivenessRecord(session, false, time, Optional.empty(), heard, heard, seat.applied));
+        record(node, new LivenessRecord(session, false, time, Optional.empty(), heard, heard, seat.applied));
         return time.filter(Duration::isPositive).map(heard::plus);
     }
 
@@ -89,14 +95,14 @@ final class NodeLiveness {
         var seat = seats.getOrDefault(
                 node, new LivenessRecord(0, false, Optional.empty(), Optional.empty(), since, since, Revision.ZERO));
         if (!seat.connected) {
-            seats.put(node, seat.probed(answer, now));
+            record(node, seat.probed(answer, now));
         }
     }
 
     void followed(NodeId node, Revision revision) {
         var seat = seats.get(node);
         if (seat != null && seat.applied.compareTo(revision) < 0) {
-            seats.put(node, seat.following(revision));
+            record(node, seat.following(revision));
         }
     }
 
@@ -107,10 +113,12 @@ final class NodeLiveness {
                 .map(LivenessRecord::applied);
     }
 
+    private void record(NodeId node, LivenessRecord seat) {
+        seats.put(node, seat);
+        sights.put(node, new Observed.NodeSight(seat.connected, seat.applied, seat.heard));
+    }
+
     Observed observed(Instant now) {
-        var sights = new TreeMap<NodeId, Observed.NodeSight>();
-        seats.forEach(
-                (node, seat) -> sights.put(node, new Observed.NodeSight(seat.connected, seat.applied, seat.heard)));
         return new Observed(now, since, sights);
     }
 
@@ -173,7 +181,9 @@ final class NodeLiveness {
         return switch (seat.flatMap(LivenessRecord::probe).orElse(unknown)) {
             case SILENCE -> silent;
             case OPENED ->
-                later(later(silent, goodbye.orElse(silent)), looking ? heard.plus(NodeLimits.MEET_LEADER) : heard);
+                later(
+                        later(silent, goodbye.orElse(silent)),
+                        looking ? heard.plus(NodeLimits.meetLeader(state.nodes().size())) : heard);
             case REFUSED -> later(heard.plus(usual), later(heard.plus(LoopLimits.DAEMON_GRACE), goodbye.orElse(heard)));
         };
     }
@@ -181,7 +191,8 @@ final class NodeLiveness {
     /** A node that has not connected to this leader yet may still be searching for it. */
     private static Duration usual(ClusterState state, boolean met) {
         var set = state.settings().nodeDownAfter();
-        return met || set.compareTo(NodeLimits.FIND_LEADER) > 0 ? set : NodeLimits.FIND_LEADER;
+        var search = NodeLimits.findLeader(state.nodes().size());
+        return met || set.compareTo(search) > 0 ? set : search;
     }
 
     private static Instant later(Instant one, Instant other) {

@@ -11,8 +11,11 @@ import io.stackctl.cluster.Transaction;
 import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.control.containment.ContainedNodeStates;
 import io.stackctl.node.control.containment.Quarantines;
+import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.store.Store;
 import io.stackctl.view.Comparisons;
+import io.stackctl.view.LastChanges;
+import io.stackctl.view.NodePicture;
 import io.stackctl.view.PartialPictures;
 import io.stackctl.view.Pictures;
 import java.time.Duration;
@@ -39,6 +42,11 @@ public final class Publisher implements Store.Listener {
     private final Condition moved = lock.newCondition();
     private volatile Pictures pictures = Pictures.of(ClusterState.EMPTY);
     private final Comparisons comparisons = new ComparisonCache();
+
+    /** Written before {@link #pictures}, so it covers at least the revision that a reader has seen. */
+    private volatile LastChanges lastChanges = LastChanges.everything(Revision.ZERO);
+
+    private volatile List<String> managers = List.of();
     private volatile Entering entering = Entering.NONE;
     private volatile boolean closed;
     private final ContainedNodeStates derived;
@@ -72,6 +80,16 @@ public final class Publisher implements Store.Listener {
     /** The shared cache for computing the changes between two desired node states. */
     public Comparisons comparisons() {
         return comparisons;
+    }
+
+    /** Whether the node's desired state may have changed since {@code known}. Check this after reading {@link #pictures}. */
+    public boolean changedSince(NodePicture known) {
+        return lastChanges.concern(known);
+    }
+
+    /** The managers' addresses in the latest state. Computed once for all sessions. */
+    public List<String> managers() {
+        return managers;
     }
 
     public ClusterState state() {
@@ -144,7 +162,12 @@ public final class Publisher implements Store.Listener {
     public void applied(ClusterState before, ClusterState after, Transaction transaction) {
         if (assigning) {
             entering = entering.next(after, transaction.changes());
-            publish(after, derived.next(pictures, after, transaction.changes()));
+            var next = derived.next(pictures, after, transaction.changes());
+            publish(
+                    after,
+                    next,
+                    next.map(found -> lastChanges.next(pictures, found))
+                            .orElseGet(() -> LastChanges.everything(after.revision())));
         } else {
             publish(after, Optional.empty());
         }
@@ -184,7 +207,11 @@ public final class Publisher implements Store.Listener {
     }
 
     /** A follower does not need desired node states, so only a leader that cannot compute them must stop. */
-    private void publish(ClusterState state, Optional<Pictures> next) {
+    private void publish(ClusterState state, Optional<Pictures> next, LastChanges changes) {
+        lastChanges = changes;
+        if (!state.nodes().equals(pictures.state().nodes())) {
+            managers = ManagerAddresses.of(state);
+        }
         if (next.isPresent()) {
             pictures = next.get();
             assigning = true;
@@ -211,5 +238,9 @@ public final class Publisher implements Store.Listener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void publish(ClusterState state, Optional<Pictures> next) {
+        publish(state, next, LastChanges.everything(state.revision()));
     }
 }

@@ -9,6 +9,7 @@ import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
+import io.stackctl.node.control.loop.ManagerAddresses;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.DockerApiServerSubject;
 import io.stackctl.node.trust.ExternalAuthority;
@@ -25,7 +26,6 @@ import io.stackctl.wire.proto.IssuedCertificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -89,7 +89,7 @@ public final class Certificates {
                     .setNodeId(id.value())
                     .setClusterId(cluster.value())
                     .setRole(NodeCodec.toMessage(subject.role()))
-                    .addAllManagers(managers(now))
+                    .addAllManagers(ManagerAddresses.of(now))
                     .build();
         } catch (TrustException refused) {
             throw Status.INVALID_ARGUMENT.withDescription(refused.getMessage()).asException();
@@ -170,15 +170,5 @@ public final class Certificates {
                 .orElseThrow(() -> Status.UNAVAILABLE
                         .withDescription("this manager has not loaded the cluster state yet")
                         .asException());
-    }
-
-    /** Returns the managers' addresses. */
-    public static List<String> managers(ClusterState state) {
-        return state.nodes()
-                .values()
-                .filter(node -> node.role() == Node.Role.MANAGER)
-                .map(node -> node.status().address())
-                .filter(address -> !address.isEmpty())
-                .toList();
     }
 }

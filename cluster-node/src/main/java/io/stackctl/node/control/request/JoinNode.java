@@ -43,7 +43,9 @@ public record JoinNode(
         }
         if (state.nodes().size() >= NodeLimits.NODES) {
             return new Planned.Refused<>(Refusal.of(
-                    Refusal.Kind.CONFLICT, "the cluster has reached its limit of " + NodeLimits.NODES + " nodes"));
+                    Refusal.Kind.CONFLICT,
+                    "the cluster has reached its limit of " + NodeLimits.NODES
+                            + " nodes: remove unused nodes with \"stackctl node rm\", or join another cluster"));
         }
         var description = new Node.Description(
                 hostname, new Platform("", ""), 0, 0, Immutable.emptyMap(), 1, Optional.empty(), heapBytes);

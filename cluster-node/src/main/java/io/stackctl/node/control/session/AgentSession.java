@@ -12,6 +12,7 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.PollIntervals;
+import io.stackctl.view.NodePicture;
 import io.stackctl.view.Pictures;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.proto.Assignments;
@@ -52,8 +53,11 @@ public final class AgentSession {
     private final int formats;
     private final OptionalLong term;
     private Revision looked = Revision.ZERO;
-    /** When the latest revision was checked, if it had no changes for this node. */
-    private OptionalLong idleLook = OptionalLong.empty();
+    /** The last desired state that was computed, if the node has been sent all of it. */
+    private Optional<NodePicture> computed = Optional.empty();
+
+    /** The earliest time to check the next revision, as a {@link System#nanoTime} value. */
+    private long restUntil = System.nanoTime();
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
     private volatile boolean over;
@@ -223,8 +227,11 @@ public final class AgentSession {
     private void sendPictures() throws InterruptedException {
         long spoke = System.nanoTime();
         while (!over && !outbox.over() && !publisher.closed() && leads() && !lost()) {
-            restAfterIdleLook();
-            var pictures = publisher.after(looked, assignments.hasPieces() ? Duration.ZERO : heartbeat());
+            if (!assignments.hasPieces()) {
+                TimeUnit.NANOSECONDS.sleep(restUntil - System.nanoTime());
+            }
+            var untilHeartbeat = heartbeat().minusNanos(System.nanoTime() - spoke);
+            var pictures = publisher.after(looked, assignments.hasPieces() ? Duration.ZERO : untilHeartbeat);
             boolean news = !looked.equals(Revision.ZERO)
                     && !pictures.state().revision().equals(looked);
             if (news && publisher.givesWay(node)) {
@@ -244,12 +251,12 @@ public final class AgentSession {
         }
     }
 
-    private void restAfterIdleLook() throws InterruptedException {
-        if (idleLook.isPresent()) {
-            long left = idleLook.getAsLong() + PollIntervals.IDLE.toNanos() - System.nanoTime();
-            idleLook = OptionalLong.empty();
-            TimeUnit.NANOSECONDS.sleep(left);
-        }
+    /** Batches revisions, more so in a large cluster. The rest is short enough to keep sending heartbeats. */
+    private void rest(ClusterState state, Duration least) {
+        long paced = Math.min(
+                PollIntervals.SESSION_PACE.toNanos() * state.nodes().size(),
+                heartbeat().toNanos() / 2);
+        restUntil = System.nanoTime() + Math.max(least.toNanos(), paced);
     }
 
     /** Returns false if the session has ended, which includes the removal of the node. */
@@ -258,7 +265,7 @@ public final class AgentSession {
         if (self.isEmpty()) {
             return false;
         }
-        var news = standing.next(self.get(), state, heartbeat());
+        var news = standing.next(self.get(), state, publisher.managers(), heartbeat());
         if (news.isEmpty()) {
             return true;
         }
@@ -281,7 +288,7 @@ public final class AgentSession {
         }
         Optional<Assignments> news;
         try {
-            news = assignments.next(pictures.picture(node), pictures.state());
+            news = nextAssignments(pictures);
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError thrown) {
             // No workload is to blame. The node keeps what it has and is reported as out of sync; the next revision
             // retries.
@@ -290,12 +297,24 @@ public final class AgentSession {
         }
         if (news.isPresent()) {
             acknowledgements.sending(looked);
+            rest(pictures.state(), Duration.ZERO);
             return send(ManagerMessage.newBuilder().setAssignments(news.get()).build());
         }
         if (acknowledgements.skipped(looked).isPresent()) {
             loop.tell(new Message.RevisionApplied(node, looked));
         }
-        idleLook = OptionalLong.of(System.nanoTime());
+        rest(pictures.state(), PollIntervals.IDLE);
         return true;
+    }
+
+    private Optional<Assignments> nextAssignments(Pictures pictures) {
+        if (computed.isPresent() && !publisher.changedSince(computed.get())) {
+            return Optional.empty();
+        }
+        computed = Optional.empty();
+        var picture = pictures.picture(node);
+        var news = assignments.next(picture, pictures.state());
+        computed = Optional.of(picture).filter(_ -> assignments.isComplete());
+        return news;
     }
 }

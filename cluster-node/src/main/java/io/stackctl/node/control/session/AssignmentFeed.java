@@ -11,6 +11,7 @@ import io.stackctl.view.AssignedFile;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.NodePicture;
 import io.stackctl.view.PictureDelta;
+import io.stackctl.view.Transit;
 import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.FieldFormats;
 import io.stackctl.wire.proto.Assignments;
@@ -29,12 +30,16 @@ final class AssignmentFeed {
     /** Nodes with an older log format accept DNS records and published ports only as complete lists. */
     private static final int DETAILED_FORMAT = 2;
 
+    /** Nodes with an older log format accept the nodes of the routing mesh only as a complete list. */
+    private static final int PARTIAL_TRANSIT_FORMAT = 7;
+
     private final int formats;
     private final Comparisons comparisons;
     private final ContentChunks contents;
     private Optional<NodePicture> told = Optional.empty();
     private SortedMap<ServiceId, ServiceLogins> loginsTold = Immutable.emptyMap();
     private long sequence;
+    private boolean complete;
     private final AssignmentGuard guard;
 
     /** Secrets and configs that the node needs but that could not be decrypted. Every revision retries them. */
@@ -54,14 +59,25 @@ final class AssignmentFeed {
         this.contents = new ContentChunks(takesPieces);
     }
 
+    /** Whether the last message, or the last check that needed none, covered all that the node needs. */
+    boolean isComplete() {
+        return complete;
+    }
+
     /** Returns empty if this desired node state has no changes for the node. */
     Optional<Assignments> next(NodePicture picture, ClusterState state) {
+        complete = false;
         var logins = AssignedLogins.of(state, picture);
         if (!withheld.isEmpty()) {
             return withoutFailingParts(picture, logins, state);
         }
         return Bug.attempt(
-                () -> next(picture, logins, withheld, state), _ -> withoutFailingParts(picture, logins, state));
+                () -> {
+                    var message = next(picture, logins, withheld, state);
+                    complete = true;
+                    return message;
+                },
+                _ -> withoutFailingParts(picture, logins, state));
     }
 
     private Optional<Assignments> withoutFailingParts(
@@ -82,8 +98,8 @@ final class AssignmentFeed {
         if (delta.isPresent() && delta.get().isEmpty() && loggedIn && unopenable.equals(withheld)) {
             return Optional.empty();
         }
-        var message =
-                delta.map(DesiredNodeStateCodec::toMessage).orElseGet(() -> DesiredNodeStateCodec.toMessage(picture));
+        var message = delta.map(changes -> DesiredNodeStateCodec.toMessage(changes, knownTransit(), comparisons))
+                .orElseGet(() -> DesiredNodeStateCodec.toMessage(picture));
         if (!loggedIn) {
             AssignedLogins.add(message, logins, state);
         }
@@ -109,6 +125,10 @@ final class AssignmentFeed {
         var missing = new TreeSet<>(named);
         missing.removeAll(sent);
         return missing;
+    }
+
+    private Optional<Transit> knownTransit() {
+        return told.filter(_ -> formats >= PARTIAL_TRANSIT_FORMAT).flatMap(NodePicture::transit);
     }
 
     private PictureDelta since(NodePicture before, NodePicture now) {

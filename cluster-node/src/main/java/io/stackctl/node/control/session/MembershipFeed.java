@@ -3,10 +3,10 @@ package io.stackctl.node.control.session;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.node.control.request.Certificates;
 import io.stackctl.wire.NodeCodec;
 import io.stackctl.wire.proto.Standing;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -28,7 +28,7 @@ final class MembershipFeed {
     }
 
     /** Returns empty if nothing has changed since the last message. */
-    Optional<Standing> next(Node node, ClusterState state, Duration heartbeat) {
+    Optional<Standing> next(Node node, ClusterState state, List<String> managers, Duration heartbeat) {
         // A demoted manager stays a manager until it is removed from the voters, because the removal may need its vote
         // for a quorum.
         var votes = votesAs.apply(node.id());
@@ -38,7 +38,7 @@ final class MembershipFeed {
                 .setAddress(node.status().address())
                 .setHeartbeatMillis(heartbeat.toMillis())
                 .setFormats(state.settings().format())
-                .addAllManagers(Certificates.managers(state));
+                .addAllManagers(managers);
         state.trust().ifPresent(trust -> now.setRoot(trust.believed()).setIssuer(trust.issuingRoot()));
         var standing = Optional.of(now.build());
         if (standing.equals(told)) {

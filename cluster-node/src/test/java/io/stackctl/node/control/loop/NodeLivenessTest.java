@@ -226,4 +226,18 @@ class NodeLivenessTest {
         assertThat(liveness.observed(at(20)).nodes())
                 .hasEntrySatisfying(NODE, sight -> assertThat(sight.heard()).isEqualTo(at(10)));
     }
+
+    @Test
+    void aNewLeaderOfThousandsOfNodesWaitsLongerForThem() {
+        var large = state.with(IntStream.range(1, 2_000)
+                .mapToObj(number -> node("other" + number, Node.State.DOWN, START))
+                .toList());
+        assertDownAt(large, 20);
+        liveness.probed(NODE, ProbeResult.OPENED, at(1));
+        assertDownAt(large, 120);
+
+        liveness.joined(NODE, 1, at(2));
+        liveness.parted(NODE, 1, Optional.empty(), at(10));
+        assertDownAt(large, 15);
+    }
 }

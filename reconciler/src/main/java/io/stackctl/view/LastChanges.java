@@ -1,0 +1,96 @@
+package io.stackctl.view;
+
+import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Revision;
+import io.stackctl.cluster.Table;
+import java.util.ArrayList;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The revisions at which the inputs of desired node states last changed. Most transactions concern few nodes, and this
+ * identifies the others without computing their desired states. It may report a change that has no effect, but never
+ * misses one.
+ *
+ * @param shared the last change that may concern every node
+ * @param nodes later changes to a node or its tasks
+ * @param networks later changes to a network, its DNS zone or its addresses
+ */
+public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<NetworkId, Revision> networks) {
+    /** Anything may have changed in this revision. */
+    public static LastChanges everything(Revision revision) {
+        return new LastChanges(revision, Table.empty(), Table.empty());
+    }
+
+    /** Adds the changes of one transaction. */
+    public LastChanges next(Pictures before, Pictures after) {
+        var revision = after.state().revision();
+        var changedNodes = new TreeSet<NodeId>();
+        var changedNetworks = new TreeSet<NetworkId>();
+        // Starting over after a removal keeps the tables from growing.
+        var removed = new ArrayList<Object>();
+        before.state().nodes().forEachChange(after.state().nodes(), (id, _) -> changedNodes.add(id), removed::add);
+        before.state()
+                .networks()
+                .forEachChange(
+                        after.state().networks(),
+                        (id, network) -> {
+                            changedNetworks.add(id);
+                            // A range adds the network to a node that did not have it.
+                            changedNodes.addAll(network.ranges().keySet());
+                        },
+                        removed::add);
+        if (!removed.isEmpty() || concernsAll(before, after)) {
+            return everything(revision);
+        }
+        collect(before.byNode(), after.byNode(), changedNodes);
+        collect(before.common().zones().byNetwork(), after.common().zones().byNetwork(), changedNetworks);
+        collect(
+                before.common().endpoints().byNetwork(),
+                after.common().endpoints().byNetwork(),
+                changedNetworks);
+        collect(
+                before.common().services().byNetwork(),
+                after.common().services().byNetwork(),
+                changedNetworks);
+        return new LastChanges(
+                shared, marked(nodes, changedNodes, revision), marked(networks, changedNetworks, revision));
+    }
+
+    /** Whether the node's desired state or registry credentials may have changed after the revision of {@code known}. */
+    public boolean concern(NodePicture known) {
+        var since = known.revision();
+        return shared.compareTo(since) > 0
+                || isAfter(nodes, known.node(), since)
+                || known.zones().keySet().stream().anyMatch(network -> isAfter(networks, network, since));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An equal but distinct object only costs an extra comparison per node.
+    private static boolean concernsAll(Pictures before, Pictures after) {
+        return before.common().nodes() != after.common().nodes()
+                || !before.frontends().equals(after.frontends())
+                || !before.state().logins().equals(after.state().logins())
+                || !before.state()
+                        .settings()
+                        .equalsExceptLastSubnet(after.state().settings());
+    }
+
+    private static <K extends Comparable<K>, V> void collect(
+            Table<K, V> before, Table<K, V> after, SortedSet<K> changed) {
+        before.forEachChange(after, (key, _) -> changed.add(key), changed::add);
+    }
+
+    private static <K extends Comparable<K>> Table<K, Revision> marked(
+            Table<K, Revision> table, SortedSet<K> keys, Revision revision) {
+        var next = table;
+        for (var key : keys) {
+            next = next.with(key, revision);
+        }
+        return next;
+    }
+
+    private static <K extends Comparable<K>> boolean isAfter(Table<K, Revision> table, K key, Revision since) {
+        return table.get(key).filter(changed -> changed.compareTo(since) > 0).isPresent();
+    }
+}
