@@ -5,7 +5,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Table;
 import java.util.ArrayList;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -76,13 +76,12 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
                         .equalsExceptLastSubnet(after.state().settings());
     }
 
-    private static <K extends Comparable<K>, V> void collect(
-            Table<K, V> before, Table<K, V> after, SortedSet<K> changed) {
+    private static <K extends Comparable<K>, V> void collect(Table<K, V> before, Table<K, V> after, Set<K> changed) {
         before.forEachChange(after, (key, _) -> changed.add(key), changed::add);
     }
 
     private static <K extends Comparable<K>> Table<K, Revision> marked(
-            Table<K, Revision> table, SortedSet<K> keys, Revision revision) {
+            Table<K, Revision> table, Set<K> keys, Revision revision) {
         var next = table;
         for (var key : keys) {
             next = next.with(key, revision);

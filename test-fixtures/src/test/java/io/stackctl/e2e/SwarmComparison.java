@@ -23,15 +23,6 @@ final class SwarmComparison {
     private static final int FEW = 10;
     private static final int MANY = 50;
 
-    private static final String STACK = """
-            version: "3.8"
-            services:
-              web:
-                image: %s
-                environment: {VERSION: "%d"}
-                deploy: {replicas: %d, update_config: {parallelism: 2}}
-            """;
-
     private final ResultTable table = new ResultTable();
     private final Path root = Files.createTempDirectory("comparison");
     private final TestEngine engine;
@@ -143,8 +134,15 @@ final class SwarmComparison {
     }
 
     private String file(int version, int replicas) throws IOException {
-        return Files.writeString(root.resolve("stack.yml"), STACK.formatted(TestImages.IDLE, version, replicas))
-                .toString();
+        var compose = """
+            version: "3.8"
+            services:
+              web:
+                image: %s
+                environment: {VERSION: "%d"}
+                deploy: {replicas: %d, update_config: {parallelism: 2}}
+            """.formatted(TestImages.IDLE, version, replicas);
+        return Files.writeString(root.resolve("stack.yml"), compose).toString();
     }
 
     private void timed(String row, String column, Command command, String argument) throws IOException {
