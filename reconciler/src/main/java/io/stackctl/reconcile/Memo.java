@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -130,7 +131,7 @@ public final class Memo {
                         .orElse(true);
     }
 
-    private static SortedSet<StackId> changedStacks(ClusterState before, ClusterState now) {
+    private static Set<StackId> changedStacks(ClusterState before, ClusterState now) {
         var changed = new TreeSet<StackId>();
         before.stacks().forEachChange(now.stacks(), (id, _) -> changed.add(id), changed::add);
         return changed;
