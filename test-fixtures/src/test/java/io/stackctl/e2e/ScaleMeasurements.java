@@ -30,7 +30,7 @@ final class ScaleMeasurements {
     private static final int ROUNDS = 5;
     private static final Pattern PEAK_MEMORY = Pattern.compile("VmHWM:\\s+(\\d+) kB");
 
-    private static final String ROLLING = """
+    static final String ROLLING = """
             services:
               web:
                 image: %s
@@ -160,15 +160,19 @@ final class ScaleMeasurements {
     }
 
     /** Each service has its own network, so a node receives the DNS records of about 50 times 50 tasks. */
-    private void place() throws Exception {
+    static String bulk(int count) {
         var services = new StringBuilder("services:\n");
         var networks = new StringBuilder("networks:\n");
-        for (int number = 0; number < STACK_TASKS / REPLICAS; number++) {
+        for (int number = 0; number < count; number++) {
             services.append("  s%d: {image: 'bulk:1', networks: [n%d], deploy: {replicas: %d}}\n"
                     .formatted(number, number, REPLICAS));
             networks.append("  n%d: {}\n".formatted(number));
         }
-        var file = services.toString() + networks;
+        return services.toString() + networks;
+    }
+
+    private void place() throws Exception {
+        var file = bulk(STACK_TASKS / REPLICAS);
         int stacks = nodes * TASKS_PER_NODE / STACK_TASKS - 1;
         try (var threads = Executors.newFixedThreadPool(DEPLOYS_IN_FLIGHT)) {
             var deploys = IntStream.range(0, stacks)
