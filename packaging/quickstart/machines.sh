@@ -125,15 +125,10 @@ await_engine_on() {
   done
 }
 
-# Made once, and copied to the others.
+# Built on m1 only. The other nodes get them from the manager.
 ensure_images() {
   sample_images="demo/web:1 demo/nginx:1 demo/redis:1"
   samples/demo/images --docker-host "unix://$machines/m1/docker.sock" || fail "cannot build the sample images"
-  wanted_images=$(docker_on m1 image inspect --format '{{.Id}}' $sample_images)
-  for name in $(machine_names); do
-    [ "$(docker_on "$name" image inspect --format '{{.Id}}' $sample_images 2>/dev/null)" = "$wanted_images" ] ||
-      docker_on m1 save $sample_images | docker_on "$name" load >/dev/null || fail "the images could not be copied to $name"
-  done
 }
 
 # machine_daemons NAME: the processes of its stackd, as this machine numbers them.
@@ -181,8 +176,10 @@ deploy_over_machines() {
     say "m1\$ echo ... | stackctl secret create db_password -"
     echo supersecretpassword | on_machine m1 stackctl secret create db_password - >/dev/null || fail "the secret could not be created"
   fi
-  say "m1\$ stackctl deploy --resolve-image never -c samples/demo/docker-compose.yml demo"
-  on_machine m1 stackctl deploy --resolve-image never -c samples/demo/docker-compose.yml demo ||
+  say "m1\$ stackctl image push $sample_images"
+  on_machine m1 stackctl image push $sample_images >/dev/null || fail "the sample images could not be uploaded"
+  say "m1\$ stackctl deploy -c samples/demo/docker-compose.yml demo"
+  on_machine m1 stackctl deploy -c samples/demo/docker-compose.yml demo ||
     fail "the deploy failed; list the tasks with ./quickstart on m1 stackctl ps demo"
   say "m1\$ stackctl ps demo"
   on_machine m1 stackctl ps demo

@@ -24,6 +24,9 @@ public record StoredImage(
         Instant pushedAt,
         Optional<Instant> heldUntil) {
 
+    /** The first log format that records images. The daemons that read it can also load images. */
+    public static final int FORMAT = 7;
+
     /** A config or an uncompressed layer. {@code digest} is its SHA-256 in hexadecimal. */
     public record Blob(String digest, long size) {}
 

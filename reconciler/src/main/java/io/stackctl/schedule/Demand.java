@@ -11,6 +11,7 @@ import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.Resources;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StoredReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +22,15 @@ import java.util.Optional;
  * @param hostPorts the host ports that it needs exclusively, sorted
  * @param plugins the engine plugins that it needs, as {@code type/name}, excluding built-in plugins
  * @param encrypted its encrypted networks
+ * @param storedImage whether the node must load its image from the managers
  */
 public record Demand(
         Resources.Reservation reservation,
         Placement placement,
         List<HostPort> hostPorts,
         List<String> plugins,
-        List<NetworkId> encrypted) {
+        List<NetworkId> encrypted,
+        boolean storedImage) {
     /** stackctl implements this driver itself, so the engine does not need it. */
     private static final String OVERLAY = "overlay";
 
@@ -40,6 +43,15 @@ public record Demand(
     public Demand(
             Resources.Reservation reservation, Placement placement, List<HostPort> hostPorts, List<String> plugins) {
         this(reservation, placement, hostPorts, plugins, List.of());
+    }
+
+    public Demand(
+            Resources.Reservation reservation,
+            Placement placement,
+            List<HostPort> hostPorts,
+            List<String> plugins,
+            List<NetworkId> encrypted) {
+        this(reservation, placement, hostPorts, plugins, encrypted, false);
     }
 
     /** The requirements of the spec's tasks, using the network drivers in the cluster state. */
@@ -74,7 +86,8 @@ public record Demand(
                         .filter(network -> spec.networks().stream()
                                 .anyMatch(attachment -> attachment.network().equals(network.name())))
                         .map(Network::id)
-                        .toList());
+                        .toList(),
+                spec.container().image().startsWith(StoredReference.PREFIX));
     }
 
     private static List<String> plugins(ServiceSpec spec, List<NetworkSpec> networks) {

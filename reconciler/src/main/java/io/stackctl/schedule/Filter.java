@@ -1,5 +1,6 @@
 package io.stackctl.schedule;
 
+import io.stackctl.cluster.StoredImage;
 import java.util.ArrayList;
 
 /**
@@ -98,6 +99,18 @@ enum Filter {
                     + " does not run on " + platform.os() + "/" + platform.architecture();
         }
     },
+    STORED_IMAGE("outdated daemon on 1 node", "outdated daemon on %d nodes") {
+        @Override
+        boolean passes(Demand demand, NodeCandidate seat) {
+            return !demand.storedImage() || seat.node().description().formats() >= StoredImage.FORMAT;
+        }
+
+        @Override
+        String reason(Demand demand, NodeCandidate seat) {
+            return "its daemon is too old to load an uploaded image; upgrade it";
+        }
+    },
+
     ENCRYPTION(
             "missing WireGuard for an encrypted network on 1 node",
             "missing WireGuard for an encrypted network on %d nodes") {

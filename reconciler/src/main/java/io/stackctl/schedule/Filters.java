@@ -51,7 +51,8 @@ final class Filters {
                 && Filter.ENGINE.passes(demand, seat)
                 && Filter.PLUGINS.passes(demand, seat)
                 && constraints.test(seat.node())
-                && Filter.PLATFORM.passes(demand, seat);
+                && Filter.PLATFORM.passes(demand, seat)
+                && Filter.STORED_IMAGE.passes(demand, seat);
     }
 
     static boolean runsOn(Placement placement, Node node) {

@@ -10,12 +10,14 @@ import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.ContainerState.Health;
 import io.stackctl.node.docker.EngineDescription;
 import io.stackctl.node.docker.EngineEvent;
+import io.stackctl.node.docker.EngineImages;
 import io.stackctl.node.docker.LocalImage;
 import io.stackctl.node.docker.RegistryImage;
 import io.stackctl.node.docker.RegistryLogin;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Platform;
+import io.stackctl.spec.StoredReference;
 import io.stackctl.view.NetworkAssignment;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A no-op engine that responds immediately: every image exists, and containers run until they are stopped. Measurements
+ * A no-op engine that responds immediately: every registry image exists, and containers run until they are stopped. Measurements
  * with it include only stackctl's own cost.
  */
 final class IdleRuntime implements ContainerRuntime {
@@ -38,7 +40,17 @@ final class IdleRuntime implements ContainerRuntime {
 
     private final Map<String, NetworkAssignment> networks = new ConcurrentHashMap<>();
     private final Map<String, ContainerDefinition> definitions = new ConcurrentHashMap<>();
+    private final MemoryImages stored = new MemoryImages();
     private volatile boolean silent;
+
+    MemoryImages stored() {
+        return stored;
+    }
+
+    @Override
+    public Optional<EngineImages> images() {
+        return Optional.of(stored);
+    }
 
     /** The definitions of the running containers. */
     List<ContainerDefinition> running() {
@@ -75,7 +87,10 @@ final class IdleRuntime implements ContainerRuntime {
 
     @Override
     public Optional<LocalImage> image(String reference) {
-        return Optional.of(new LocalImage(reference, List.of()));
+        boolean present = StoredReference.parse(reference)
+                .map(image -> stored.names().contains(image.engineName()))
+                .orElse(true);
+        return present ? Optional.of(new LocalImage(reference, List.of())) : Optional.empty();
     }
 
     @Override

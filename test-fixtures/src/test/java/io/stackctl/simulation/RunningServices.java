@@ -3,6 +3,7 @@ package io.stackctl.simulation;
 import io.stackctl.cluster.Service;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StoredReference;
 import io.stackctl.spec.archive.ArchiveConfigs;
 import io.stackctl.wire.ArchiveCodec;
 import java.util.List;
@@ -12,7 +13,8 @@ import java.util.Optional;
 record RunningServices(World world, String stack) {
     boolean runs(String name, String image) {
         return world.service(name)
-                .filter(service -> world.state.spec(service).container().image().equals(image))
+                .filter(service ->
+                        unpinned(world.state.spec(service).container().image()).equals(image))
                 .isPresent();
     }
 
@@ -69,5 +71,12 @@ record RunningServices(World world, String stack) {
                         .values()
                         .anyMatch(config -> config.name().equals(mounted.get().name())
                                 && config.version().equals(version));
+    }
+
+    /** Returns the name that a stored image was resolved from. */
+    private static String unpinned(String image) {
+        return image.startsWith(StoredReference.PREFIX)
+                ? image.substring(StoredReference.PREFIX.length(), image.indexOf('@'))
+                : image;
     }
 }

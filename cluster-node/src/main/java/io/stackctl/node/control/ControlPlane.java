@@ -160,7 +160,8 @@ public final class ControlPlane implements AutoCloseable {
                 certificates,
                 diagnosis,
                 new ReachableManagers(peers.quorum()),
-                new PortCheck(publisher::state, agents.hosts()));
+                new PortCheck(publisher::state, agents.hosts()),
+                this::checkDemotion);
         this.ways = new ConnectivityService(publisher::state, agents.survey(), agents.hosts());
         this.freshness = new Freshness(peers.quorum());
         var elected = new ElectedLeader(self, leader::node, peers.channels(), ElectedLeader.Pause.REAL);
@@ -176,6 +177,12 @@ public final class ControlPlane implements AutoCloseable {
                 new ForwardedCaller(publisher::state, InstantSource.system()));
         this.voters = new VoterReconciler(
                 peers.self(), seen -> after(seen, PollIntervals.VOTER), loop::leading, peers.quorum());
+    }
+
+    private void checkDemotion(NodeId manager) throws StatusException, InterruptedException {
+        if (images.isPresent()) {
+            images.get().requireCopiesElsewhere(manager);
+        }
     }
 
     private static TickSource reconciler() {

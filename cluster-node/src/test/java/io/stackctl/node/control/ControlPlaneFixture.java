@@ -131,7 +131,8 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 certificates,
                 diagnosis,
                 new ReachableManagers(peers.quorum()),
-                new PortCheck(publisher::state, agents.hosts()));
+                new PortCheck(publisher::state, agents.hosts()),
+                _ -> {});
         server = served(control);
         channel = client();
         loop.start();

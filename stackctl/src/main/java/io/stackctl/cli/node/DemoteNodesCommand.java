@@ -24,7 +24,9 @@ public final class DemoteNodesCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "NODE", description = "Node IDs or hostnames")
     private List<String> nodes = new ArrayList<>();
 
-    @Option(names = "--force", description = "Demote a manager even if the remaining managers would have no quorum")
+    @Option(
+            names = "--force",
+            description = "Demote a manager even if the remaining managers would have no quorum, or lack an image")
     private boolean force;
 
     public DemoteNodesCommand(CommandContext context) {

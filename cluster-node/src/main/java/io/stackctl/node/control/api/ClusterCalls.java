@@ -54,6 +54,7 @@ final class ClusterCalls {
     private final Certificates certificates;
     private final ClientCertificateCalls clients;
     private final ReachableManagers managers;
+    private final DemotionCheck demotions;
 
     ClusterCalls(
             NodeId self,
@@ -61,7 +62,9 @@ final class ClusterCalls {
             ControlLoop loop,
             Certificates certificates,
             ClientCertificateCalls clients,
-            ReachableManagers managers) {
+            ReachableManagers managers,
+            DemotionCheck demotions) {
+        this.demotions = demotions;
         this.clients = clients;
         this.managers = managers;
         this.certificates = certificates;
@@ -77,6 +80,12 @@ final class ClusterCalls {
         var role = message.getRole() == NodeRoleMessage.NODE_ROLE_UNSPECIFIED
                 ? Optional.<Node.Role>empty()
                 : Optional.of(NodeCodec.fromMessage(message.getRole()));
+        if (role.equals(Optional.of(Node.Role.WORKER)) && !message.getForce()) {
+            var demoted = Lookup.nodes(publisher.state(), message.getNode()).only();
+            if (demoted.isPresent()) {
+                demotions.check(demoted.get().id());
+            }
+        }
         var done = Replies.await(loop.ask(new NodeRequests.Update(
                 new RequestId(message.getRequestId()),
                 message.getNode(),

@@ -125,7 +125,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
             Certificates certificates,
             Diagnosis diagnosis,
             ReachableManagers managers,
-            PortCheck ports) {
+            PortCheck ports,
+            DemotionCheck demotions) {
         this.managers = managers;
         this.leader = leader;
         this.diagnosis = diagnosis;
@@ -140,7 +141,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         this.contents = new ContentCalls(publisher, loop, parts);
         this.networks = new NetworkCalls(publisher, loop, parts);
         this.clients = new ClientCertificateCalls(publisher, loop, certificates, InstantSource.system());
-        this.cluster = new ClusterCalls(self, publisher, loop, certificates, clients, managers);
+        this.cluster = new ClusterCalls(self, publisher, loop, certificates, clients, managers, demotions);
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.stackctl.node.control.image;
 
 import io.grpc.Context;
 import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.StoredImage;
 import io.stackctl.wire.proto.BlobMessage;
 import io.stackctl.wire.proto.ImageReplicasGrpc;
 import io.stackctl.wire.proto.SurveyBlobsReply;
@@ -10,11 +12,13 @@ import io.stackctl.wire.proto.SurveyBlobsRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
 
 /** Asks this leader and the responding managers which blobs they have. */
 record BlobSurvey(Managers managers, ReplicaService own) {
@@ -34,14 +38,14 @@ record BlobSurvey(Managers managers, ReplicaService own) {
      * @param bytes includes unfinished blobs
      * @param refusal why it cannot store more; empty if it can
      */
-    record Disk(Map<String, Long> sizes, long bytes, String refusal) {
-        static Disk of(SurveyBlobsReply reply) {
+    record Disk(NodeId manager, Map<String, Long> sizes, long bytes, String refusal) {
+        static Disk of(NodeId manager, SurveyBlobsReply reply) {
             var sizes = new HashMap<String, Long>();
             reply.getPresentList().forEach(blob -> sizes.put(blob.getDigest(), blob.getSize()));
             long complete = reply.getPresentList().stream()
                     .mapToLong(BlobMessage::getSize)
                     .sum();
-            return new Disk(sizes, complete + reply.getPartialBytes(), reply.getRefusal());
+            return new Disk(manager, sizes, complete + reply.getPartialBytes(), reply.getRefusal());
         }
 
         boolean has(Collection<String> digests) {
@@ -53,10 +57,10 @@ record BlobSurvey(Managers managers, ReplicaService own) {
     List<Disk> ask(List<String> digests, Purpose purpose) throws StatusException, InterruptedException {
         var request = request(digests, purpose);
         var asked = send(request);
-        var disks = new ArrayList<>(List.of(Disk.of(own.survey(request))));
-        for (var reply : asked) {
+        var disks = new ArrayList<>(List.of(Disk.of(managers.self(), own.survey(request))));
+        for (var reply : asked.entrySet()) {
             try {
-                disks.add(Disk.of(reply.get()));
+                disks.add(Disk.of(reply.getKey(), reply.getValue().get()));
             } catch (ExecutionException _) {
                 // A manager that does not respond counts as having nothing.
             }
@@ -67,6 +71,17 @@ record BlobSurvey(Managers managers, ReplicaService own) {
     /** Starts the replication of a blob without waiting for it. */
     void announce(String digest) {
         Context.ROOT.run(() -> send(request(List.of(digest), Purpose.REPLICATE)));
+    }
+
+    /** Returns the digests of all recorded images, in batches that fit into one survey. */
+    static List<List<String>> batches(ClusterState state) {
+        return state.images()
+                .values()
+                .flatMap(image -> image.blobs().stream())
+                .map(StoredImage.Blob::digest)
+                .distinct()
+                .gather(Gatherers.windowFixed(ImageLimits.BLOBS))
+                .toList();
     }
 
     /** Returns the digests that none of the disks has. */
@@ -84,13 +99,15 @@ record BlobSurvey(Managers managers, ReplicaService own) {
                 .build();
     }
 
-    private List<Future<SurveyBlobsReply>> send(SurveyBlobsRequest request) {
-        var asked = new ArrayList<Future<SurveyBlobsReply>>();
+    private Map<NodeId, Future<SurveyBlobsReply>> send(SurveyBlobsRequest request) {
+        var asked = new LinkedHashMap<NodeId, Future<SurveyBlobsReply>>();
         for (NodeId manager : managers.responding()) {
             managers.channel(manager)
-                    .ifPresent(channel -> asked.add(ImageReplicasGrpc.newFutureStub(channel)
-                            .withDeadlineAfter(ImageLimits.SURVEY.toNanos(), TimeUnit.NANOSECONDS)
-                            .surveyBlobs(request)));
+                    .ifPresent(channel -> asked.put(
+                            manager,
+                            ImageReplicasGrpc.newFutureStub(channel)
+                                    .withDeadlineAfter(ImageLimits.SURVEY.toNanos(), TimeUnit.NANOSECONDS)
+                                    .surveyBlobs(request)));
         }
         return asked;
     }

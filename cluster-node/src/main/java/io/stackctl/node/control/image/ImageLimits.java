@@ -7,9 +7,6 @@ import java.time.Duration;
 final class ImageLimits {
     private ImageLimits() {}
 
-    /** The first log format that records images. */
-    static final int FORMAT = 7;
-
     static final int IMAGES = 2_000;
     static final int NAME_LENGTH = 400;
 

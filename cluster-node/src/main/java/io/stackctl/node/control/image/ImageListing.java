@@ -9,7 +9,6 @@ import io.stackctl.wire.proto.ListedImage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.stream.Gatherers;
 
 /** Builds the response to {@code image ls}. */
 final class ImageListing {
@@ -44,15 +43,9 @@ final class ImageListing {
     /** Returns how many managers have each blob. */
     private static Map<String, Integer> copies(ClusterState state, BlobSurvey survey)
             throws StatusException, InterruptedException {
-        var batches = state.images()
-                .values()
-                .flatMap(image -> image.blobs().stream())
-                .map(StoredImage.Blob::digest)
-                .distinct()
-                .gather(Gatherers.windowFixed(ImageLimits.BLOBS))
-                .toList();
+
         var copies = new HashMap<String, Integer>();
-        for (var batch : batches) {
+        for (var batch : BlobSurvey.batches(state)) {
             for (var disk : survey.ask(batch, BlobSurvey.Purpose.LIST)) {
                 disk.sizes().keySet().forEach(digest -> copies.merge(digest, 1, Integer::sum));
             }

@@ -3,6 +3,7 @@ package io.stackctl.node.control.image;
 import io.grpc.BindableService;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.leader.Peers;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
@@ -17,6 +18,7 @@ public final class ImageStorage implements AutoCloseable {
     private final ReplicaService replicas;
     private final ImageService images;
     private final SourceService source;
+    private final SoleCopies soleCopies;
     private final Thread maintenance;
 
     /** Returns a state that includes every write acknowledged before the call. */
@@ -38,6 +40,7 @@ public final class ImageStorage implements AutoCloseable {
         this.fetcher = new BlobFetcher(store, managers);
         this.replicas = new ReplicaService(store, managers, fetcher);
         var survey = new BlobSurvey(managers, replicas);
+        this.soleCopies = new SoleCopies(survey);
         this.images = new ImageService(store, survey, loop);
         this.source = new SourceService(store, survey, fetcher, loaded);
         this.maintenance = Thread.ofVirtual()
@@ -47,6 +50,11 @@ public final class ImageStorage implements AutoCloseable {
 
     public void start() {
         maintenance.start();
+    }
+
+    /** Fails if an image would be lost without this manager. */
+    public void requireCopiesElsewhere(NodeId manager) throws StatusException, InterruptedException {
+        soleCopies.requireNone(manager);
     }
 
     /** Must be served by the leader. */

@@ -1,0 +1,143 @@
+package io.stackctl.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.StoredImage;
+import io.stackctl.cluster.VisibleState;
+import io.stackctl.schedule.ImageVariants;
+import io.stackctl.spec.Platform;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StoredReference;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ImageCatalogTest {
+    private static final Instant LATER = Deploys.NOW.plusSeconds(60);
+
+    private final Deploys deploys = new Deploys();
+
+    private StoredImage push(String stack, int version, boolean tagged, String... architectures) {
+        var variants = Stream.of(architectures)
+                .map(architecture -> new StoredImage.Variant(
+                        new Platform("linux", architecture), new StoredImage.Blob(architecture, 1), List.of()))
+                .toList();
+        var reference = StoredReference.of("web", "%064d".formatted(version))
+                .orElseThrow()
+                .text();
+        var image = new StoredImage(
+                stack,
+                "web:latest",
+                reference,
+                variants,
+                tagged,
+                Deploys.NOW,
+                Optional.of(LATER).filter(_ -> !tagged));
+        deploys.apply(ImageCatalog.add(deploys.state(), image));
+        return image;
+    }
+
+    private static ServiceSpec service(String image) {
+        return ImageCatalog.pinned(Specs.service("demo_web"), image, List.of());
+    }
+
+    private void addNode(int formats) {
+        var node = Deploys.node("a");
+        var was = node.description();
+        deploys.change(new Change.PutNode(new Node(
+                node.id(),
+                1,
+                node.role(),
+                node.availability(),
+                node.labels(),
+                new Node.Description("a", was.platform(), 1, 1, was.generic(), formats, was.engine()),
+                node.status(),
+                Instant.EPOCH,
+                Instant.EPOCH)));
+    }
+
+    private List<String> afterCollection(Instant now) {
+        deploys.apply(ImageCatalog.collect(deploys.state(), now));
+        return deploys.state().images().values().map(StoredImage::reference).toList();
+    }
+
+    private Optional<String> resolved(String stack) {
+        return ImageCatalog.resolve(deploys.state(), stack, service("web"))
+                .map(spec -> spec.container().image());
+    }
+
+    @Test
+    void aNameResolvesToTheStacksOwnTagAndThenToTheSharedTag() {
+        push("demo", 1, false);
+        assertThat(resolved("demo")).isEmpty();
+        var own = push("demo", 2, true);
+        assertThat(resolved("other")).isEmpty();
+        var shared = push("", 3, true);
+
+        assertThat(resolved("demo")).contains(own.reference());
+        assertThat(resolved("other")).contains(shared.reference());
+    }
+
+    @Test
+    void aTagMovesToTheNewestPushAndSurvivesAnUntaggedPush() {
+        push("demo", 1, true);
+        var newer = push("demo", 2, true);
+        push("demo", 2, false);
+
+        assertThat(afterCollection(LATER)).containsExactly(newer.reference());
+    }
+
+    @Test
+    void anUploadWaitsForItsDeployAndThenLivesAsLongAsItsSpec() {
+        addNode(7);
+        var used = push("demo", 1, false);
+        var abandoned = push("demo", 2, false);
+        assertThat(afterCollection(Deploys.NOW)).containsExactly(used.reference(), abandoned.reference());
+
+        deploys.deploy(Specs.stack("demo", service(used.reference())));
+        assertThat(afterCollection(LATER)).containsExactly(used.reference());
+
+        deploys.state().specs().keys().forEach(key -> deploys.change(new Change.RemoveSpec(key)));
+        assertThat(afterCollection(Deploys.NOW)).isEmpty();
+    }
+
+    @Test
+    void aStackCanNeitherUseNorSeeTheImageOfAnother() {
+        addNode(7);
+        var image = push("other", 1, true);
+        for (var name : List.of(image.reference(), StoredReference.inEngine(image.reference()))) {
+            var plan = deploys.accepted(Specs.stack("demo", service(name)), Deploys.PLAIN);
+            assertThat(ImageCatalog.refusal(deploys.state(), plan.changes()))
+                    .hasValueSatisfying(why -> assertThat(why).contains("demo_web", "another stack"));
+        }
+        var grant = new Grant(Grant.Role.VIEW, List.of("demo"), List.of());
+        assertThat(VisibleState.of(deploys.state(), grant).images()).isEmpty();
+    }
+
+    @Test
+    void aNodeWithAnOlderDaemonGetsNoTaskWithAStoredImage() {
+        addNode(6);
+
+        assertThat(deploys.refused(
+                        Specs.stack("demo", service(push("demo", 1, true).reference()))))
+                .singleElement()
+                .asString()
+                .contains("too old to load");
+    }
+
+    @Test
+    void aNodePrefersItsOwnArchitecture() {
+        var image = push("", 1, true, "386", "amd64", "arm");
+
+        assertThat(Stream.of("x86_64", "aarch64", "riscv64")
+                        .map(node -> ImageVariants.best(image, new Platform("linux", node))
+                                .map(variant -> variant.platform().architecture())
+                                .orElse("none")))
+                .containsExactly("amd64", "arm", "none");
+    }
+}

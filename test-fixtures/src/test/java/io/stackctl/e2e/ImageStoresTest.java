@@ -1,0 +1,167 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.engine.EngineOptions;
+import io.stackctl.fixtures.engine.TestEngine;
+import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.spec.StoredReference;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Moves images from a client's engine to a node's, between the classic and the containerd image store. Engine 20.10
+ * ignores the choice of the store, and has the classic store on both sides.
+ */
+@Tag("cluster")
+class ImageStoresTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    @TempDir
+    static Path root;
+
+    private static TestEngine classic;
+    private static TestEngine containerd;
+
+    @BeforeAll
+    static void boot() throws IOException {
+        classic = engine(false);
+        containerd = engine(true);
+    }
+
+    private static TestEngine engine(boolean snapshotter) throws IOException {
+        var config = Files.writeString(
+                root.resolve(snapshotter + ".json"), "{\"features\":{\"containerd-snapshotter\":" + snapshotter + "}}");
+        var engine = TestEngine.start(new EngineOptions(false, List.of("--config-file", config.toString())));
+        var info = docker(engine).good("info", "--format", "{{.ServerVersion}} {{.Driver}} {{.DriverStatus}}");
+        assertThat(info.contains("io.containerd.snapshotter"))
+                .as(info)
+                .isEqualTo(snapshotter && !info.contains("20.10."));
+        return engine;
+    }
+
+    @AfterAll
+    static void stop() {
+        try (var _ = classic;
+                var _ = containerd) {
+            // Closes both, even if the first fails.
+        }
+    }
+
+    @Test
+    void fromTheClassicStoreToContainerd() throws Exception {
+        travel("there/app:1", classic, containerd);
+    }
+
+    @Test
+    void fromContainerdToTheClassicStore() throws Exception {
+        travel("localhost:5000/back", containerd, classic);
+    }
+
+    private void travel(String name, TestEngine client, TestEngine node) throws Exception {
+        var foreign = images(node);
+        try (var cluster = Installation.founded(root, node.host())) {
+            commit(client, name, name + " one");
+            var first = push(cluster, client, name);
+            assertThat(first.errors()).contains("sent 2 of 2 layers");
+            deploy(cluster, name, name + " one");
+            var tasks = cluster.ask("ps", "-q", "shop").output();
+
+            var loaded = StoredReference.inEngine(first.output().strip());
+            var fromTheNode = push(cluster, node, "--name", name, loaded);
+            assertThat(fromTheNode.output())
+                    .as("the identity in the other store")
+                    .isEqualTo(first.output());
+            assertThat(fromTheNode.errors()).contains("sent 0 of 2 layers (0B)");
+            deploy(cluster, name, name + " one");
+            assertThat(cluster.ask("ps", "-q", "shop").output()).isEqualTo(tasks);
+
+            commit(client, name, name + " two");
+            assertThat(push(cluster, client, name).errors()).contains("sent 1 of 2 layers");
+            deploy(cluster, name, name + " two");
+            assertThat(cluster.daemonLog()).content().contains("1 of 2 layers were downloaded");
+
+            docker(node).good("container", "prune", "--force");
+            docker(node).good("image", "rm", loaded);
+            good(cluster.ask("rollback", "shop"));
+            assertThat(version(node)).isEqualTo(name + " one");
+
+            good(cluster.ask("rm", "shop"));
+            good(cluster.ask("image", "rm", name));
+            Await.until(
+                    "only the other images are left", LIMIT, () -> images(node).equals(foreign));
+        }
+    }
+
+    private static void commit(TestEngine engine, String name, String version) {
+        var docker = docker(engine);
+        docker.good(
+                "run",
+                "--name",
+                "build",
+                "--network",
+                "none",
+                TestImages.BOX,
+                "sh",
+                "-c",
+                "echo $0 >/version",
+                version);
+        docker.good("commit", "build", name);
+        docker.good("rm", "build");
+    }
+
+    private static Installation.Ended push(Installation cluster, TestEngine from, String... arguments) {
+        var all = Stream.concat(Stream.of("image", "push"), Stream.of(arguments));
+        return good(cluster.runWith(Map.of("DOCKER_HOST", from.host()), all.toArray(String[]::new)));
+    }
+
+    private void deploy(Installation cluster, String name, String version) throws IOException {
+        var file = cluster.write("stack.yml", """
+                services:
+                  web:
+                    image: %s
+                    command: ["sh", "-c", "cat /version; exec sleep 1000000"]
+                    stop_grace_period: 0s
+                    deploy:
+                      update_config: {monitor: 0.1s}
+                      rollback_config: {monitor: 0.1s}
+                """.formatted(name));
+        good(cluster.ask("deploy", "-c", file.toString(), "shop"));
+        Await.until(
+                "it prints " + version,
+                LIMIT,
+                () -> cluster.ask("logs", "shop_web").output().contains(version));
+    }
+
+    private static String version(TestEngine node) {
+        return docker(node).good("exec", docker(node).good("ps", "--quiet"), "cat", "/version");
+    }
+
+    private static List<String> images(TestEngine engine) {
+        return docker(engine)
+                .good("image", "ls", "--format", "{{.Repository}}:{{.Tag}}")
+                .lines()
+                .sorted()
+                .toList();
+    }
+
+    private static Installation.Ended good(Installation.Ended ended) {
+        assertThat(ended.code()).as(ended.all()).isZero();
+        return ended;
+    }
+
+    private static DockerTool docker(TestEngine engine) {
+        return new DockerTool(engine.socket(), root);
+    }
+}
