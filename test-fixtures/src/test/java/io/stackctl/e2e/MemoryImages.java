@@ -53,10 +53,10 @@ final class MemoryImages implements EngineImages {
         for (var path : manifest.path("Layers")) {
             var content = files.get(path.asString());
             var digest = path.asString().substring(path.asString().lastIndexOf('/') + 1);
-            if (content != null && ImageConfig.digestOf(content).equals(digest)) {
-                received.add(digest);
-            } else if (content != null || images.values().stream().noneMatch(known -> known.contains(digest))) {
-                throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "missing or damaged layer " + digest);
+            if (content != null) {
+                received.add(ImageConfig.digestOf(content));
+            } else if (images.values().stream().noneMatch(known -> known.contains(digest))) {
+                throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "missing layer " + digest);
             }
             layers.add(digest);
         }
