@@ -32,6 +32,11 @@ public record CliRun(int code, String out, String err) {
                 Map.of("USER", "tester", "DOCKER_CONFIG", dockerConfig.toString()), "", whole.toArray(String[]::new));
     }
 
+    /** Runs a command that finds other programs in {@code directory}. */
+    public static CliRun withPrograms(Path directory, String... arguments) {
+        return run(Map.of("USER", "tester", "PATH", directory + ":/usr/bin:/bin"), "", arguments);
+    }
+
     /** Starts a command in the background. {@code err} receives its error output as it is written. */
     public static CompletableFuture<CliRun> begun(Path socket, ByteArrayOutputStream err, String... arguments) {
         var whole = Stream.concat(Stream.of("--host", "unix://" + socket), Stream.of(arguments));

@@ -4,6 +4,7 @@ import static io.stackctl.e2e.LocalDaemon.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.stackctl.cli.CliRun;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.HostAddress;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -208,6 +210,38 @@ class ImageReplicationTest {
             Await.until("it has the image", LIMIT, () -> copies(first).equals(List.of("2/2")));
             first.good("node", "demote", first.id());
             Await.until("the worker has no layers", LIMIT, () -> !has(first, image.top()));
+        }
+    }
+
+    @Test
+    void theCommandUploadsWhatDockerSaves() throws Exception {
+        var image = new RandomImage(1);
+        var saved = Files.createDirectories(root.resolve("saved"));
+        Files.write(saved.resolve("layer"), image.content(image.top()));
+        Files.write(saved.resolve("config"), image.content(image.config().digest()));
+        Files.writeString(saved.resolve("manifest.json"), "[{\"Config\":\"config\",\"Layers\":[\"layer\"]}]");
+        var docker = Files.writeString(root.resolve("docker"), """
+        #!/bin/sh
+        case "$2 $4" in
+          "inspect web:1") echo '[{"Id":"sha256:manifest","Descriptor":{}}]' ;;
+          "save sha256:manifest") exec tar -C '%s' -c layer config manifest.json ;;
+          *) echo "No such image: $4" >&2; exit 1 ;;
+        esac
+        """.formatted(saved));
+        Files.setPosixFilePermissions(docker, PosixFilePermissions.fromString("rwx------"));
+        try (var manager = new LocalDaemon(root, "a")) {
+            manager.init();
+            var first = CliRun.withPrograms(root, "--host", manager.host(), "image", "push", "web:1");
+            var again = CliRun.withPrograms(root, "--host", manager.host(), "image", "push", "web:1", "absent");
+
+            assertThat(first.out())
+                    .as(first.all())
+                    .isEqualTo(
+                            "stackctl.internal/web:1@sha256:" + image.config().digest() + "\n");
+            assertThat(first.err()).contains("sent 1 of 1 layer (2MiB)");
+            assertThat(again.code()).isEqualTo(1);
+            assertThat(again.err())
+                    .contains("sent 0 of 1 layer (0B)", "cannot read image absent", "No such image: absent");
         }
     }
 

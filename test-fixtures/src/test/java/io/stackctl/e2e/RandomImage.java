@@ -93,7 +93,7 @@ final class RandomImage implements ImageClient.Source {
     @Override
     public void replicated(long bytes, long total) {}
 
-    private byte[] content(String digest) {
+    byte[] content(String digest) {
         return Objects.requireNonNull(blobs.get(digest));
     }
 }
