@@ -48,7 +48,9 @@ public final class UpdateNodeCommand implements Callable<Integer> {
     @Option(names = "--label-rm", paramLabel = "KEY", description = "Remove a node label if it exists")
     private List<String> removeLabels = new ArrayList<>();
 
-    @Option(names = "--force", description = "Demote a manager even if the remaining managers would have no quorum")
+    @Option(
+            names = "--force",
+            description = "Demote a manager even if the remaining managers would have no quorum, or lack an image")
     private boolean force;
 
     @Option(names = "--wait", description = "Wait until the node has no more tasks (requires --availability drain)")
