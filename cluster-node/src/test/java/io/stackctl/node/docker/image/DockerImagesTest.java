@@ -39,7 +39,8 @@ class DockerImagesTest {
             respond(exchange, response);
         });
         server.start();
-        http = new EngineHttp(URI.create("tcp://127.0.0.1:" + server.getAddress().getPort()));
+        http = new EngineHttp(
+                URI.create("tcp://127.0.0.1:" + server.getAddress().getPort()));
     }
 
     private static void respond(HttpExchange exchange, String line) throws IOException {
