@@ -11,7 +11,6 @@ import io.stackctl.cluster.Transaction;
 import io.stackctl.node.control.containment.Activity;
 import io.stackctl.node.control.containment.ContainedNodeStates;
 import io.stackctl.node.control.containment.Quarantines;
-import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.store.Store;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.LastChanges;
