@@ -6,6 +6,7 @@ import io.stackctl.cli.command.Branch;
 import io.stackctl.cli.command.CommandContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -111,10 +112,19 @@ class RepeatedOptionsTest {
         var spec = spec(root, given.path());
         var arguments = new ArrayList<>(given.path());
         arguments.addAll(List.of(given.option(), "a=1", given.option() + "=b=2", given.option(), "c=3"));
+        spec.options().stream()
+                .filter(OptionSpec::required)
+                .forEach(option -> arguments.add(option.longestName() + "=" + example(option)));
         spec.positionalParameters().forEach(parameter -> arguments.addAll(words(parameter)));
         root.parseArgs(arguments.toArray(String[]::new));
         Object kept = spec.findOption(given.option()).getValue();
         assertThat(kept).isEqualTo(List.of("a=1", "b=2", "c=3"));
+    }
+
+    private static String example(OptionSpec option) {
+        return option.type().isEnum()
+                ? option.type().getEnumConstants()[0].toString().toLowerCase(Locale.ROOT)
+                : "1";
     }
 
     private static List<String> words(ArgSpec parameter) {
