@@ -50,15 +50,17 @@ class ExtensionsDocumentTest {
         List<String> examples = matches(EXAMPLE, section(key));
         List<Code> expected = key.equals("x-cluster-spec") ? List.of(Code.IGNORED_KEY) : List.of();
 
+        var reading = List.of("x-bind", "x-owner").contains(key) ? Reading.PROJECT : Reading.OURS;
+
         assertThat(examples).isNotEmpty();
         for (String example : examples) {
             var files = MemoryFiles.of(Map.of("compose.yaml", example));
-            var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, Reading.OURS);
+            var loaded = ComposeLoader.load(List.of("compose.yaml"), Environment.empty(), files, reading);
 
             assertThat(example).contains(key + ":");
             assertThat(loaded.diagnostics().all()).extracting(Diagnostic::code).containsExactlyElementsOf(expected);
 
-            var converted = StackConverter.convert("demo", loaded.file().orElseThrow(), files, Reading.OURS);
+            var converted = StackConverter.convert("demo", loaded.file().orElseThrow(), files, reading);
 
             assertThat(converted.diagnostics().all()).isEmpty();
             assertThat(converted.stack()).isPresent();

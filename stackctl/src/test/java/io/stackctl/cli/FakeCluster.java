@@ -28,6 +28,7 @@ import io.stackctl.wire.proto.CreateContentRequest;
 import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
+import io.stackctl.wire.proto.DescribeStackRequest;
 import io.stackctl.wire.proto.ListContentsReply;
 import io.stackctl.wire.proto.ListContentsRequest;
 import io.stackctl.wire.proto.ListNetworksReply;
@@ -58,6 +59,7 @@ import io.stackctl.wire.proto.RollbackStackRequest;
 import io.stackctl.wire.proto.ServiceReply;
 import io.stackctl.wire.proto.ServiceStateMessage;
 import io.stackctl.wire.proto.StackPhaseMessage;
+import io.stackctl.wire.proto.StackSpecMessage;
 import io.stackctl.wire.proto.StackStatusMessage;
 import io.stackctl.wire.proto.StackSummaryMessage;
 import io.stackctl.wire.proto.UpdateServiceRequest;
@@ -214,6 +216,15 @@ public final class FakeCluster implements AutoCloseable {
                         .asException(trailers));
             } else {
                 answer(to, deployed);
+            }
+        }
+
+        @Override
+        public void describeStack(DescribeStackRequest request, StreamObserver<StackSpecMessage> to) {
+            if (deploys.isEmpty()) {
+                to.onError(Status.NOT_FOUND.asException());
+            } else {
+                answer(to, deploys.getLast().getStack());
             }
         }
 

@@ -226,4 +226,22 @@ class DeployCommandTest {
         assertThat(run.err()).isEmpty();
         assertThat(run.code()).isZero();
     }
+
+    @Test
+    void aProjectSendsOnlyTheFilesThatChanged(@TempDir Path project) throws IOException {
+        var compose = Files.writeString(
+                project.resolve("compose.yml"), "services: {web: {image: app, volumes: ['./a:/a:ro', './b:/b:ro']}}");
+        Files.writeString(project.resolve("a"), "1");
+
+        for (var content : List.of("1", "1", "2")) {
+            Files.writeString(project.resolve("b"), content);
+            CommandRun.together(cluster, "deploy", "--project", "--detach", "-c", compose.toString(), "demo");
+        }
+
+        assertThat(cluster.deploys)
+                .extracting(request -> request.getConfigContentsList().stream()
+                        .map(content -> content.getName())
+                        .toList())
+                .containsExactly(List.of("demo_files.a", "demo_files.b"), List.of(), List.of("demo_files.b"));
+    }
 }
