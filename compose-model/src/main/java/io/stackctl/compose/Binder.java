@@ -11,12 +11,12 @@ import java.util.function.BiFunction;
 final class Binder {
     private Binder() {}
 
-    static ComposeFile bind(Yaml.Mapping file, Environment environment) {
+    static ComposeFile bind(Yaml.Mapping file, Environment environment, Reading reading) {
         ValueReader reader = ValueReader.of(file);
         return new ComposeFile(
                 file,
                 reader.located("name"),
-                each(reader, "services", ServiceBinder::bind),
+                each(reader, "services", (key, service) -> ServiceBinder.bind(key, service, reading)),
                 each(reader, "networks", ObjectBinder::network),
                 each(reader, "volumes", ObjectBinder::volume),
                 each(reader, "secrets", (key, object) -> ObjectBinder.fileObject(key, object, environment)),

@@ -55,7 +55,7 @@ public final class ComposeLoader {
      */
     public static Loaded load(List<String> names, Environment environment, Files files, Reading reading) {
         ComposeLoader loader = new ComposeLoader(environment, files, reading);
-        Optional<ComposeFile> file = loader.merged(names, true).map(tree -> Binder.bind(tree, environment));
+        Optional<ComposeFile> file = loader.merged(names, true).map(tree -> Binder.bind(tree, environment, reading));
         file.filter(_ -> loader.complete).ifPresent(found -> {
             CrossCheck.check(found, files, loader.reading, loader.diagnostics);
             KeyEffects.tell(found.tree(), loader.reading, loader.diagnostics);
@@ -94,6 +94,9 @@ public final class ComposeLoader {
         Optional<Yaml.Mapping> merged = composition.compose(given, directory(given), environment);
         complete = composition.isComplete();
         return merged.map(file -> Profiles.select(file, environment))
+                .map(file -> reading == Reading.PROJECT
+                        ? ProjectMeaning.apply(file, composition.context(directory(given), environment))
+                        : file)
                 .map(file -> AwaitedServices.apply(file, diagnostics));
     }
 

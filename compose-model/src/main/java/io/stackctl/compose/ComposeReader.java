@@ -59,7 +59,7 @@ final class ComposeReader {
 
     private Optional<ComposeVersion> version(Yaml.Mapping root) {
         Optional<Yaml> given = root.get("version");
-        if (given.isEmpty()) {
+        if (given.isEmpty() || reading == Reading.PROJECT) {
             return Optional.of(ComposeVersion.LATEST);
         }
         Yaml version = given.get();

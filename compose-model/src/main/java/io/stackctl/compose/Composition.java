@@ -82,7 +82,16 @@ final class Composition {
             first.ifPresent(earlier -> VersionCheck.compare(earlier, file, diagnostics));
             first = first.or(() -> Optional.of(file));
         }
-        return merged;
+        return merged.map(file -> reading.builds() ? BuildForm.withDefaults(file, directory) : file)
+                // An included project reads its files with its own variables.
+                .map(file -> reading == Reading.PROJECT && !including.isEmpty()
+                        ? ProjectMeaning.readFiles(file, context(directory, environment))
+                        : file);
+    }
+
+    /** The context for work on merged files. */
+    Context context(String directory, Environment environment) {
+        return new Context(ComposeVersion.LATEST, reading, directory, environment, files, diagnostics);
     }
 
     /** Reads one file without resolving {@code extends} or {@code include}. */
@@ -102,8 +111,13 @@ final class Composition {
         Yaml.Mapping root = reading != Reading.PEER
                 ? file.get().tags().own(file.get().root())
                 : file.get().root();
-        Yaml.Mapping allowed = ForbiddenKeys.check(root, reading, diagnostics);
+        // Compose ignores the version, whatever its type.
+        Yaml.Mapping allowed =
+                ForbiddenKeys.check(reading == Reading.PROJECT ? root.without("version") : root, reading, diagnostics);
         Yaml.Mapping text = interpolate ? (Yaml.Mapping) interpolator.interpolate(allowed) : allowed;
+        if (reading == Reading.PROJECT) {
+            text = (Yaml.Mapping) Interpolator.convertLiterals(text);
+        }
         if (!PortRangeCheck.passes(text, diagnostics)) {
             complete = false;
             return Optional.empty();

@@ -32,4 +32,14 @@ record Context(
     String absolute(String path) {
         return PathNames.resolve(directory, path);
     }
+
+    /** Like {@link #absolute}, but {@code ~} stands for the home directory, as in Compose. */
+    String local(String path) {
+        boolean inHome = path.equals("~") || path.startsWith("~/");
+        return absolute(environment
+                .get("HOME")
+                .filter(_ -> inHome)
+                .map(home -> home + path.substring(1))
+                .orElse(path));
+    }
 }

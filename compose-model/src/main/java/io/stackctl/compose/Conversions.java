@@ -89,14 +89,26 @@ final class Conversions {
 
     private static final int LONGEST_RULE = 6;
 
+    private static final int LONGEST_NUMBER = 24;
+
     static Result convert(YamlPath path, Yaml.Scalar scalar, Reading reading) {
-        Optional<Kind> kind = dockerKind(path).or(() -> reading != Reading.PEER ? schemaKind(path) : Optional.empty());
+        // Docker's rules would read a file mode as decimal, and refuse an empty published port.
+        Optional<Kind> kind = dockerKind(path)
+                .filter(_ -> reading != Reading.PROJECT)
+                .or(() -> reading != Reading.PEER ? schemaKind(path) : Optional.empty());
         if (kind.isEmpty()) {
             return new Converted(scalar);
         }
         return value(kind.get(), scalar.value().print())
                 .<Result>map(value -> new Converted(scalar.with(value)))
                 .orElseGet(() -> new Impossible(kind.get().words));
+    }
+
+    /** Whether the text is a number or a boolean for some key. */
+    static boolean mayConvert(String text) {
+        return text.length() <= LONGEST_NUMBER
+                && (value(Kind.REAL, text).isPresent()
+                        || value(Kind.BOOLEAN, text).isPresent());
     }
 
     private static Optional<Kind> dockerKind(YamlPath path) {

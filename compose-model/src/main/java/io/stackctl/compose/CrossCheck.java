@@ -46,12 +46,13 @@ final class CrossCheck {
         file.services().values().forEach(service -> {
             new ServiceCheck(file, service, reading, diagnostics).check();
             new DeployCheck(service, reading, diagnostics).check();
+            service.build().ifPresent(build -> new BuildCheck(file, diagnostics).check(service, build));
         });
         if (reading != Reading.PEER) {
             file.networks().values().forEach(this::subnets);
             new DependencyCheck(file, diagnostics).check();
         }
-        contents("secret", file.secrets(), Limits.SECRET_BYTES);
+        contents("secret", file.deployedSecrets(), Limits.SECRET_BYTES);
         contents("config", file.configs(), Limits.CONFIG_BYTES);
     }
 

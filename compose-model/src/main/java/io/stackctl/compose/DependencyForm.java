@@ -4,6 +4,7 @@ import io.stackctl.compose.model.Dependency;
 import io.stackctl.compose.model.Located;
 import io.stackctl.diagnostic.Code;
 import io.stackctl.spec.ServiceSpec.Dependencies.Condition;
+import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,17 @@ final class DependencyForm {
         return lists ? Merger.deep(base, over) : Merger.deep(mapping(base), mapping(over));
     }
 
-    private static Yaml mapping(Yaml dependencies) {
+    /** Adds the dependency that another key implies, unless the service already has one on that service. */
+    static Yaml.Mapping withStarted(Yaml.Mapping service, String other, Span span) {
+        Yaml.Mapping known =
+                service.get(KEY).map(given -> (Yaml.Mapping) mapping(given)).orElseGet(() -> Trees.empty(span));
+        return known.get(other).isPresent()
+                ? service
+                : service.with(KEY, known.with(other, conditioned(Trees.empty(span))));
+    }
+
+    /** Returns the dependencies in the long syntax. */
+    static Yaml mapping(Yaml dependencies) {
         if (!(dependencies instanceof Yaml.Sequence names)) {
             return dependencies;
         }

@@ -36,9 +36,14 @@ final class DeployForms {
             Forms.mapping(Map.of("cpus", Forms::text, "memory", Forms::size, "pids", Forms::numberOrNothing)),
             "reservations",
             Forms.mapping(Map.of(
-                    "cpus", Forms::text,
-                    "generic_resources", Forms.list(GENERIC_RESOURCE),
-                    "memory", Forms::size))));
+                    "cpus",
+                    Forms::text,
+                    "devices",
+                    new Forms.ProjectOnly(Forms.list(DeviceRequestForm::reservation)),
+                    "generic_resources",
+                    Forms.list(GENERIC_RESOURCE),
+                    "memory",
+                    Forms::size))));
 
     static final Form DEPLOY = Forms.group(Map.ofEntries(
             entry("endpoint_mode", Forms::text),

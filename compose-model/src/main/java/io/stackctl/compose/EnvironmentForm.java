@@ -62,7 +62,7 @@ final class EnvironmentForm {
         SequencedMap<String, Yaml.Entry> variables = new LinkedHashMap<>();
         ValueReader reader = ValueReader.of(service);
         for (Yaml path : reader.items("env_file")) {
-            readFile(path, name -> variable(name, reader, variables, context), context)
+            readFile(path, "env", name -> variable(name, reader, variables, context), context)
                     .forEach(entry -> variables.put(entry.key().name(), entry));
         }
         reader.mappingAt("environment")
@@ -93,7 +93,7 @@ final class EnvironmentForm {
      */
     private static Yaml fromClient(String name, Yaml value, Context context) {
         Optional<String> written = Forms.print(value);
-        if (!written.orElse("").isEmpty()) {
+        if (!written.orElse("").isEmpty() || (written.isPresent() && context.reading() == Reading.PROJECT)) {
             return value;
         }
         Optional<String> found = written.isEmpty()
@@ -110,8 +110,22 @@ final class EnvironmentForm {
         return found.<Yaml>map(text -> Yaml.Scalar.text(text, value.span())).orElse(value);
     }
 
-    private static List<Yaml.Entry> readFile(
-            Yaml place, Function<String, Optional<String>> variables, Context context) {
+    /** Gives variables without a value that of the environment, and drops those that are not set there. */
+    static Yaml.Mapping withInheritedValues(Yaml.Mapping variables, Context context) {
+        List<Yaml.Entry> entries = new ArrayList<>();
+        variables
+                .entries()
+                .forEach((name, entry) -> Forms.print(entry.value())
+                        .or(() -> context.environment().get(name))
+                        .ifPresent(value -> entries.add(new Yaml.Entry(
+                                entry.key(),
+                                Yaml.Scalar.text(value, entry.value().span())))));
+        return Yaml.Mapping.of(entries, variables.span());
+    }
+
+    /** {@code kind} names the file in messages. */
+    static List<Yaml.Entry> readFile(
+            Yaml place, String kind, Function<String, Optional<String>> variables, Context context) {
         Optional<ValueReader> longForm = ValueReader.asMapping(place).map(ValueReader::of);
         String written = longForm.flatMap(file -> file.text("path")).orElseGet(() -> Forms.given(place));
         boolean required = longForm.flatMap(file -> file.choice("required")).orElse(true);
@@ -121,7 +135,8 @@ final class EnvironmentForm {
             case Files.Content.Failed _ when !required -> List.of();
             case Files.Content.Found found when quoted -> quoted(found, path, place, variables, context);
             case Files.Content.Failed(var reason) -> {
-                context.refuse(place.span(), Code.UNREADABLE_FILE, "cannot read env file `" + path + "`", reason);
+                context.refuse(
+                        place.span(), Code.UNREADABLE_FILE, "cannot read " + kind + " file `" + path + "`", reason);
                 yield List.of();
             }
             case Files.Content.Found found ->

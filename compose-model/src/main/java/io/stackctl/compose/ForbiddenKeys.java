@@ -15,12 +15,20 @@ final class ForbiddenKeys {
     private static final String LIMITS = "set resource limits under `deploy.resources`";
 
     static final Map<String, String> REMEDIES = Map.of(
-            "volume_driver", "define the volume under the top-level `volumes` with its `driver`",
-            "volumes_from", "define a volume under the top-level `volumes` and mount it in each service",
-            "cpu_quota", LIMITS,
-            "cpu_shares", LIMITS,
-            "cpuset", LIMITS,
-            "memswap_limit", LIMITS);
+            "volume_driver",
+            "define the volume under the top-level `volumes` with its `driver`",
+            "volumes_from",
+            "define a volume under the top-level `volumes` and mount it in each service",
+            "pre_start",
+            "deploy with `--project`, or use `x-pre-deploy`",
+            "cpu_quota",
+            LIMITS,
+            "cpu_shares",
+            LIMITS,
+            "cpuset",
+            LIMITS,
+            "memswap_limit",
+            LIMITS);
 
     /** Keys that only Docker rejects. */
     private static final Map<String, String> REMEDIES_OF_PEER =
@@ -50,6 +58,9 @@ final class ForbiddenKeys {
 
     private static Optional<String> remedy(String key, Reading reading) {
         Optional<String> remedy = Optional.ofNullable(REMEDIES.get(key));
+        if (reading == Reading.PROJECT) {
+            return remedy.filter(_ -> key.equals("volume_driver"));
+        }
         return reading != Reading.PEER ? remedy : remedy.or(() -> Optional.ofNullable(REMEDIES_OF_PEER.get(key)));
     }
 }

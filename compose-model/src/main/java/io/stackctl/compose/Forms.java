@@ -26,9 +26,9 @@ final class Forms {
         return print(value).filter(text -> !text.isEmpty()).map(text -> Yaml.Scalar.text(text, value.span()));
     }
 
-    /** A boolean; omitted if {@code false}. */
+    /** A boolean; omitted if {@code false}, except in a project, where it overrides an earlier file. */
     static Optional<Yaml> flag(Yaml value, Context context) {
-        return Optional.of(value).filter(given -> ValueReader.isTrue(given));
+        return Optional.of(value).filter(given -> ValueReader.isTrue(given) || context.reading() == Reading.PROJECT);
     }
 
     /** Any value, unchanged, including {@code false} and 0. */
@@ -100,6 +100,14 @@ final class Forms {
             return numberOrNothing(value, context);
         }
         return size(value, context).map(bytes -> Yaml.Scalar.number(Long.parseLong(given(bytes)), value.span()));
+    }
+
+    /** The form of a key that is unknown outside of {@link Reading#PROJECT}. */
+    record ProjectOnly(Form form) implements Form {
+        @Override
+        public Optional<Yaml> apply(Yaml value, Context context) {
+            return form.apply(value, context);
+        }
     }
 
     /** Wraps the form of a key that Docker silently drops. */
@@ -197,7 +205,7 @@ final class Forms {
         List<Yaml.Entry> entries = new ArrayList<>();
         mapping.entries().forEach((key, entry) -> {
             Form form = keys.get(key);
-            if (form != null) {
+            if (form != null && (!(form instanceof ProjectOnly) || context.reading() == Reading.PROJECT)) {
                 form.apply(entry.value(), context).ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)));
             } else if (!key.startsWith("x-")) {
                 context.warn(

@@ -37,6 +37,17 @@ final class Interpolator {
                 this::scalar);
     }
 
+    /** Converts quoted numbers and booleans, as Compose does. The schema reports those that cannot be converted. */
+    static Yaml convertLiterals(Yaml root) {
+        return ScalarMapper.map(
+                root,
+                scalar -> scalar.value() instanceof ScalarValue.Text(var text) && Conversions.mayConvert(text),
+                (path, scalar) -> Conversions.convert(path, scalar, Reading.PROJECT)
+                                instanceof Conversions.Converted(var converted)
+                        ? converted
+                        : scalar);
+    }
+
     private Yaml scalar(YamlPath path, Yaml.Scalar scalar) {
         boolean version = path.length() == 1 && path.last().equals("version");
         if (version || !(scalar.value() instanceof ScalarValue.Text(var text))) {
@@ -105,7 +116,7 @@ final class Interpolator {
     }
 
     private void warn(Template.Use use, boolean ofOddity, Place place) {
-        if (ofOddity) {
+        if (ofOddity && reading != Reading.PROJECT) {
             warnOfOddity(use, place);
         }
         if (use.isEmpty() && warned.add(use.name())) {

@@ -9,6 +9,7 @@ import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.Naming;
 import io.stackctl.yaml.Yaml;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -77,13 +78,17 @@ final class KeyEffects {
     private final Reading reading;
     private final Diagnostics.Collector diagnostics;
 
-    private KeyEffects(Reading reading, Diagnostics.Collector diagnostics) {
+    private final Optional<ProjectKeyEffects> project;
+
+    private KeyEffects(Yaml.Mapping file, Reading reading, Diagnostics.Collector diagnostics) {
+        this.project =
+                reading == Reading.PROJECT ? Optional.of(new ProjectKeyEffects(file, diagnostics)) : Optional.empty();
         this.reading = reading;
         this.diagnostics = diagnostics;
     }
 
     static void tell(Yaml.Mapping file, Reading reading, Diagnostics.Collector diagnostics) {
-        KeyEffects effects = new KeyEffects(reading, diagnostics);
+        KeyEffects effects = new KeyEffects(file, reading, diagnostics);
         for (Yaml.Entry service : ValueReader.of(file).section("services").entries()) {
             ValueReader.asMapping(service.value())
                     .ifPresent(mapping -> effects.service(service.key().name(), mapping));
@@ -94,6 +99,10 @@ final class KeyEffects {
         ValueReader reader = ValueReader.of(service);
         for (Yaml.Entry entry : service.entries().values()) {
             String key = entry.key().name();
+            if ((key.equals(BuildForm.KEY) && reading.builds())
+                    || (project.isPresent() && project.get().tell(reader, entry))) {
+                continue;
+            }
             if (IGNORED.containsKey(key)) {
                 warn(entry, Code.IGNORED_KEY, IGNORED.getOrDefault(key, ""));
             } else if (DEPRECATED.containsKey(key)) {
@@ -108,6 +117,7 @@ final class KeyEffects {
         reader.items("volumes").stream()
                 .flatMap(mount -> ValueReader.asMapping(mount).stream())
                 .flatMap(mount -> mount.entry("consistency").stream())
+                .filter(_ -> project.isEmpty())
                 .forEach(entry -> warn(entry, Code.IGNORED_KEY, "it does not apply to Linux"));
         if (reading != Reading.PEER
                 && reader.has("network_mode")
@@ -160,7 +170,7 @@ final class KeyEffects {
                             "the IPv6 address is derived from the IPv4 address; set `ipv4_address` instead"));
             attachment
                     .entry("ipv4_address")
-                    .filter(_ -> reading != Reading.PEER)
+                    .filter(_ -> reading != Reading.PEER && project.isEmpty())
                     .ifPresent(entry -> diagnostics.add(
                             Diagnostic.at(entry.key().span(), Code.NOW_HONOURED, "`ipv4_address` is honoured")
                                     .withLabel("docker stack ignores it")));

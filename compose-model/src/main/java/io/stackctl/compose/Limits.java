@@ -31,5 +31,11 @@ public final class Limits {
     /** The maximum number of ports in all ranges of one file: every TCP and every UDP port. */
     static final int RANGE_PORTS_PER_FILE = 2 * PORTS_PER_RANGE;
 
+    /** The longest chain of services that borrow mounts from each other. */
+    static final int VOLUMES_FROM_DEPTH = 20;
+
+    /** The maximum number of mounts that one {@code volumes_from} entry copies. */
+    static final int VOLUMES_FROM_MOUNTS = 100;
+
     private Limits() {}
 }

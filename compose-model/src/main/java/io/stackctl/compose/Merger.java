@@ -92,6 +92,9 @@ final class Merger {
      */
     Yaml.Mapping extend(Yaml.Mapping base, Yaml.Mapping over) {
         Yaml.Mapping merged = united(base, over, Merger::attribute);
+        if (reading == Reading.PROJECT) {
+            merged = withScalarsOf(merged, over, Limits.SCHEMA_DEPTH);
+        }
         for (Yaml.Entry entry : merged.entries().values()) {
             String key = entry.key().name();
             if (entry.value() instanceof Yaml.Sequence list && base.get(key).isPresent() && !REPLACED.contains(key)) {
@@ -105,7 +108,22 @@ final class Merger {
                 : merged;
     }
 
+    /** In Compose, {@code false}, zero and empty values override like any other. */
+    private static Yaml.Mapping withScalarsOf(Yaml.Mapping merged, Yaml.Mapping over, int depth) {
+        return Trees.mapValues(merged, entry -> switch (over.get(entry.key().name())
+                .orElse(null)) {
+            case Yaml.Scalar scalar when entry.value() instanceof Yaml.Scalar -> scalar;
+            case Yaml.Mapping above
+            when depth > 0 && entry.value() instanceof Yaml.Mapping below -> withScalarsOf(below, above, depth - 1);
+            case null, default -> entry.value();
+        });
+    }
+
     private Yaml service(Yaml.Mapping base, Yaml.Mapping over) {
+        if (reading == Reading.PROJECT) {
+            // Compose merges files and base services by the same rules.
+            return extend(base, over);
+        }
         Yaml.Mapping merged = united(base, over, Merger::attribute);
         for (KeyedList keyed : KeyedList.values()) {
             Optional<Yaml> list = merged.get(keyed.attribute());

@@ -45,15 +45,14 @@ record NestedVariable(String name, String operator, String operand, int at, int 
     }
 
     /** @param braces the brace matches of the text that contains the variable */
-    Result replace(Function<String, Optional<String>> variables, Braces braces, int depth) {
+    Result replace(Function<String, Optional<String>> variables, Reading reading, Braces braces, int depth) {
         Optional<String> value = variables.apply(name);
         boolean counts = operator.startsWith(":") ? !value.orElse("").isEmpty() : value.isPresent();
         boolean takesOperand = operator.endsWith("+") == counts;
         if (!takesOperand) {
             return new Replaced(operator.endsWith("+") ? "" : value.orElse(""), List.of(use(value)), List.of());
         }
-        return switch (Template.replace(
-                operand, variables, Reading.OURS, braces.within(operandAt, operand), depth + 1)) {
+        return switch (Template.replace(operand, variables, reading, braces.within(operandAt, operand), depth + 1)) {
             case Malformed(int inner) -> new Malformed(operandAt + inner);
             case Missing(var missing, var message, int inner, int length) ->
                 new Missing(missing, message, operandAt + inner, length);

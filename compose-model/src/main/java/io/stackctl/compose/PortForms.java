@@ -19,6 +19,10 @@ final class PortForms {
     static final String PROXY_PROTOCOL = "proxy_protocol";
 
     private static final Form LONG = Forms.mapping(Map.of(
+            "app_protocol",
+            new Forms.ProjectOnly(Forms::text),
+            "name",
+            new Forms.ProjectOnly(Forms::text),
             "host_ip",
             Forms::text,
             "mode",
@@ -72,6 +76,12 @@ final class PortForms {
     private static Optional<Yaml> published(Yaml value, Context context) {
         if (!(value instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text(var text))) {
             return Forms.numberOrNothing(value, context);
+        }
+        if (context.reading() == Reading.PROJECT && text.matches("([0-9]{1,5}-[0-9]{1,5})?")) {
+            // Compose publishes any one free port of a range, or any port at all for an empty string.
+            return Optional.of(text.split("-", -1)[0])
+                    .filter(first -> !first.isEmpty())
+                    .map(first -> Yaml.Scalar.number(Integer.parseInt(first), value.span()));
         }
         if (!text.matches("[0-9]{1,5}")) {
             return context.refuse(

@@ -8,5 +8,13 @@ public enum Reading {
     PEER,
 
     /** stackctl's rules, but with the meaning of {@code docker compose} where it differs from {@code docker stack}. */
-    PROJECT
+    PROJECT,
+
+    /** Like {@link #OURS}, but services with {@code build} get their images from it. */
+    OURS_WITH_BUILDS;
+
+    /** Whether {@code build} is applied instead of ignored. */
+    public boolean builds() {
+        return this == PROJECT || this == OURS_WITH_BUILDS;
+    }
 }

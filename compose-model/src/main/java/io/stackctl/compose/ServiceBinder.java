@@ -11,6 +11,7 @@ import io.stackctl.compose.model.Names;
 import io.stackctl.compose.model.Port;
 import io.stackctl.compose.model.Security;
 import io.stackctl.compose.model.Service;
+import io.stackctl.spec.Hooks;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
 final class ServiceBinder {
     private ServiceBinder() {}
 
-    static Service bind(Yaml.Key key, ValueReader service) {
+    static Service bind(Yaml.Key key, ValueReader service, Reading reading) {
         return new Service(
                 key.name(),
                 key.span(),
@@ -54,7 +55,10 @@ final class ServiceBinder {
                 new Service.Pace(
                         service.located("x-drain"), service.located("x-progress-deadline"), service.located("x-lease")),
                 service.texts("x-pre-deploy"),
-                ScheduleForm.bind(service));
+                ScheduleForm.bind(service),
+                reading.builds() ? BuildForm.bind(service) : Optional.empty(),
+                reading == Reading.PROJECT ? HookForm.bind(service) : Hooks.NONE,
+                reading == Reading.PROJECT ? DeviceRequestForm.bind(service) : List.of());
     }
 
     private static Command command(ValueReader service) {
@@ -108,7 +112,7 @@ final class ServiceBinder {
                                 new Mount.ProjectBind(written, mount.located("x-bind"), mount.located("x-owner"))));
     }
 
-    private static List<FileUse> fileUses(ValueReader service, String key) {
+    static List<FileUse> fileUses(ValueReader service, String key) {
         return service.mappings(key).stream()
                 .map(use -> new FileUse(
                         use.span(),

@@ -73,6 +73,9 @@ final class ServiceCheck {
 
     private void image() {
         if (service.image().isEmpty()) {
+            if (service.build().isPresent()) {
+                return;
+            }
             Span whole = YamlPath.of("services", service.name())
                     .find(file.tree())
                     .map(Yaml::span)

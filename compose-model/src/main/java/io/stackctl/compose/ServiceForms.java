@@ -139,10 +139,15 @@ final class ServiceForms {
             entry("volumes", Forms.list(MountForms::apply)),
             entry("working_dir", Forms::text));
 
+    private static final Map<String, Form> PROJECT_KEYS = ProjectForms.over(KEYS);
+
     private ServiceForms() {}
 
     static Yaml.Mapping apply(Yaml.Mapping service, Context context) {
-        Yaml.Mapping known = EnvironmentForm.resolve(Forms.apply(service, KEYS, context), context);
+        // A project's env files are read after merging.
+        Yaml.Mapping known = context.reading() == Reading.PROJECT
+                ? Forms.apply(service, PROJECT_KEYS, context)
+                : EnvironmentForm.resolve(Forms.apply(service, KEYS, context), context);
         List<Yaml.Entry> entries = new ArrayList<>(known.entries().values());
         service.entries().values().stream()
                 .filter(entry -> entry.key().name().startsWith("x-"))
@@ -175,6 +180,9 @@ final class ServiceForms {
     }
 
     private static Optional<Yaml> build(Yaml value, Context context) {
+        if (context.reading().builds()) {
+            return BuildForm.apply(value, context);
+        }
         if (value instanceof Yaml.Scalar scalar) {
             return Forms.text(scalar, context)
                     .map(text -> Yaml.Mapping.of(
@@ -225,7 +233,7 @@ final class ServiceForms {
                 value.span()));
     }
 
-    private static Optional<Yaml> fileReference(Yaml value, Context context) {
+    static Optional<Yaml> fileReference(Yaml value, Context context) {
         if (value instanceof Yaml.Scalar scalar) {
             return Forms.text(scalar, context)
                     .map(text -> Yaml.Mapping.of(

@@ -15,7 +15,7 @@ import java.util.function.Function;
  * <p>Two Docker quirks are preserved because existing files rely on them. First, an operator works without braces and
  * then consumes everything up to the next <code>}</code> or the end of the string. Second, operators are matched by
  * precedence, not position: {@code :-}, then {@code -}, then {@code :?}, then {@code ?}. As a result,
- * <code>${A:?no-value}</code> has a default.
+ * <code>${A:?no-value}</code> has a default. {@link Reading#PROJECT} has neither quirk.
  *
  * <p>{@link Reading#OURS} also supports forms that Docker does not; see {@link NestedVariable}.
  */
@@ -111,7 +111,7 @@ final class Template {
             if (nested.isPresent()) {
                 from = nested.get().end();
                 lastUse = dollar;
-                switch (nested.get().replace(variables, braces, depth)) {
+                switch (nested.get().replace(variables, reading, braces, depth)) {
                     case Replaced replaced -> {
                         out.append(replaced.text());
                         uses.addAll(replaced.uses());
@@ -125,7 +125,7 @@ final class Template {
                 }
                 continue;
             }
-            Optional<Written> written = unclosed ? Optional.empty() : Written.at(text, dollar);
+            Optional<Written> written = unclosed ? Optional.empty() : Written.at(text, dollar, reading);
             if (written.isEmpty()) {
                 literal.set(out.length() + malformed.size());
                 brokenBraces |= text.startsWith("{", dollar + 1);
@@ -134,7 +134,7 @@ final class Template {
                 continue;
             }
             from = written.get().end();
-            Substitution substitution = Substitution.of(written.get());
+            Substitution substitution = Substitution.of(written.get(), reading);
             Optional<String> value = variables.apply(substitution.name());
             int length = from - dollar;
             if (substitution.isMissing(value)) {
@@ -154,7 +154,7 @@ final class Template {
             out.append(substitution.value(value));
         }
         out.append(text, from, text.length());
-        if (malformed.isEmpty() || lastUse > malformed.getLast()) {
+        if (malformed.isEmpty() || (reading != Reading.PROJECT && lastUse > malformed.getLast())) {
             return new Replaced(out.toString(), uses, malformed);
         }
         // Docker rejects this string. Compose keeps each dollar sign that does not start a variable, unless a brace
@@ -209,14 +209,14 @@ final class Template {
      */
     private record Written(String body, boolean plain, boolean braced, int end) {
         /** Parses the reference whose dollar sign is at this index, if there is one. */
-        static Optional<Written> at(String text, int dollar) {
+        static Optional<Written> at(String text, int dollar, Reading reading) {
             boolean braced = text.startsWith("{", dollar + 1);
             int start = braced ? dollar + 2 : dollar + 1;
             int nameEnd = VariableName.end(text, start);
             if (nameEnd == start) {
                 return Optional.empty();
             }
-            int end = operandEnd(text, nameEnd);
+            int end = !braced && reading == Reading.PROJECT ? nameEnd : operandEnd(text, nameEnd);
             if (braced && !text.startsWith("}", end)) {
                 return Optional.empty();
             }
@@ -234,14 +234,15 @@ final class Template {
     }
 
     private record Substitution(String name, Operator operator, String operand) {
-        static Substitution of(Written written) {
+        static Substitution of(Written written, Reading reading) {
             String body = written.body();
             if (written.plain()) {
                 return new Substitution(body, Operator.NONE, "");
             }
             for (Operator operator : Operator.values()) {
                 int at = body.indexOf(operator.sign);
-                if (operator != Operator.NONE && at >= 0) {
+                boolean applies = reading == Reading.PROJECT ? at == VariableName.end(body, 0) : at >= 0;
+                if (operator != Operator.NONE && applies) {
                     String operand = body.substring(at + operator.sign.length());
                     return new Substitution(body.substring(0, at), operator, operand);
                 }

@@ -39,6 +39,9 @@ final class VersionedSchema {
      */
     static final String SPECIFICATION = "spec";
 
+    /** A {@code since} value for what only {@link Reading#PROJECT} reads. */
+    private static final String PROJECT = "project";
+
     private record Key(ComposeVersion version, Reading reading) {}
 
     private static final Map<Key, VersionedSchema> MADE = new ConcurrentHashMap<>();
@@ -61,7 +64,7 @@ final class VersionedSchema {
         return Whole.SCHEMA;
     }
 
-    /** Returns the schema for a version. Schemas are built lazily and cached; there are at most 29. */
+    /** Returns the schema for a version. Schemas are built lazily and cached, one for each version and reading. */
     static VersionedSchema of(ComposeVersion version, Reading reading) {
         return MADE.computeIfAbsent(new Key(version, reading), VersionedSchema::make);
     }
@@ -86,7 +89,7 @@ final class VersionedSchema {
     Optional<ComposeVersion> since(SchemaLocation location, String key) {
         return properties(location)
                 .map(properties -> properties.path(key).path("since").asString(""))
-                .filter(text -> !text.isEmpty() && !text.equals(SPECIFICATION))
+                .filter(text -> !text.isEmpty() && !text.equals(SPECIFICATION) && !text.equals(PROJECT))
                 .flatMap(ComposeVersion::parse);
     }
 
@@ -148,6 +151,13 @@ final class VersionedSchema {
         if (uniqueBefore != null && !isNewer(uniqueBefore, version)) {
             object.remove("uniqueItems");
         }
+        if (version.reading() == Reading.PROJECT) {
+            // Compose drops duplicates before it validates, and allows extension fields in every object.
+            object.remove("uniqueItems");
+            if (object.has("properties") && object.has("additionalProperties")) {
+                object.withObjectProperty("patternProperties").putObject("^x-");
+            }
+        }
         if (object.remove("openForPeer") != null && version.reading() == Reading.PEER) {
             object.putObject("additionalProperties")
                     .putArray("type")
@@ -170,6 +180,9 @@ final class VersionedSchema {
     private static boolean isNewer(JsonNode since, Key version) {
         if (!since.isString()) {
             return false;
+        }
+        if (since.asString().equals(PROJECT)) {
+            return version.reading() != Reading.PROJECT;
         }
         return since.asString().equals(SPECIFICATION)
                 ? version.reading() == Reading.PEER

@@ -1,6 +1,8 @@
 package io.stackctl.convert;
 
+import io.stackctl.compose.Reading;
 import io.stackctl.compose.model.Access;
+import io.stackctl.compose.model.Build;
 import io.stackctl.compose.model.Command;
 import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.compose.model.Healthcheck;
@@ -11,6 +13,7 @@ import io.stackctl.compose.model.Service;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.Defaults;
+import io.stackctl.spec.DeviceRequest;
 import io.stackctl.spec.Hooks;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.Naming;
@@ -27,7 +30,10 @@ final class ContainerConverter {
     private final MountConverter mounts;
     private final SecretConverter secrets;
 
-    ContainerConverter(Scope scope, ComposeFile file, Diagnostics.Collector diagnostics) {
+    private final Reading reading;
+
+    ContainerConverter(Scope scope, ComposeFile file, Reading reading, Diagnostics.Collector diagnostics) {
+        this.reading = reading;
         this.scope = scope;
         this.file = file;
         this.mounts = new MountConverter(scope, file, diagnostics);
@@ -37,7 +43,7 @@ final class ContainerConverter {
     ContainerSpec convert(Service service) {
         return new ContainerSpec(
                 image(service),
-                command(service.command()),
+                command(service.command(), service.hooks()),
                 naming(service),
                 scope.labels(service.labels()),
                 mounts.convert(service),
@@ -47,23 +53,25 @@ final class ContainerConverter {
                 service.command().stopSignal(),
                 service.command().stopGracePeriod().map(Located::value).orElse(Defaults.STOP_GRACE),
                 privileges(service.security()),
-                access(service.access()),
+                access(service.access(), service.deviceRequests()),
                 service.logging().map(logging -> new LogDriver(logging.driver().orElse(""), logging.options())),
                 service.access().pull());
     }
 
-    private static String image(Service service) {
+    private String image(Service service) {
         return service.image()
                 .map(Located::value)
                 .flatMap(ImageReference::parse)
                 .map(ImageReference::withTag)
+                .or(() -> service.build().map(_ -> Build.defaultImage(scope.stack(), service.name())))
                 .orElseThrow(() -> new IllegalStateException("a service without an image passed the check"));
     }
 
-    private static io.stackctl.spec.Command command(Command command) {
+    private io.stackctl.spec.Command command(Command command, Hooks hooks) {
         List<String> environment = command.environment().entrySet().stream()
                 .map(variable -> variable.getValue()
-                        .map(value -> variable.getKey() + "=" + value)
+                        .map(value -> variable.getKey() + "="
+                                + (reading == Reading.PROJECT ? LiteralBraces.escape(value) : value))
                         .orElse(variable.getKey()))
                 .sorted()
                 .toList();
@@ -77,7 +85,7 @@ final class ContainerConverter {
                 command.tty(),
                 command.openStdin(),
                 command.init(),
-                Hooks.NONE);
+                hooks);
     }
 
     private static Naming naming(Service service) {
@@ -134,7 +142,7 @@ final class ContainerConverter {
     }
 
     /** Converts a container's host access settings. */
-    private static NodeAccess access(Access access) {
+    private static NodeAccess access(Access access, List<DeviceRequest> requests) {
         return new NodeAccess(
                 access.devices().stream().distinct().toList(),
                 access.deviceRules(),
@@ -142,6 +150,6 @@ final class ContainerConverter {
                 access.namespaces(),
                 access.cgroupParent(),
                 access.runtime(),
-                List.of());
+                requests);
     }
 }

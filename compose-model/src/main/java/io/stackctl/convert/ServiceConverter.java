@@ -46,7 +46,7 @@ final class ServiceConverter {
         this.reading = reading;
         this.scope = scope;
         this.networks = networks;
-        this.containers = new ContainerConverter(scope, file, diagnostics);
+        this.containers = new ContainerConverter(scope, file, reading, diagnostics);
     }
 
     ServiceSpec convert(Service service) {

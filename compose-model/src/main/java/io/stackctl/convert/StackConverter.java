@@ -66,10 +66,10 @@ public final class StackConverter {
             ObjectNames names = new ObjectNames(scope, diagnostics);
             file.services().values().forEach(names::service);
             file.networks().values().forEach(names::network);
-            file.secrets().values().forEach(names::fileObject);
+            file.deployedSecrets().values().forEach(names::fileObject);
             file.configs().values().forEach(names::fileObject);
         }
-        List<FileContent> secrets = contents(file.secrets());
+        List<FileContent> secrets = contents(file.deployedSecrets());
         List<FileContent> configs = contents(file.configs());
         if (diagnostics.hasErrors()) {
             return new Converted(Optional.empty(), List.of(), List.of(), diagnostics.toDiagnostics());
@@ -78,10 +78,10 @@ public final class StackConverter {
                 scope.stack(),
                 services(networks),
                 networks.owned(),
-                own(file.secrets()).stream().map(this::secret).toList(),
+                own(file.deployedSecrets()).stream().map(this::secret).toList(),
                 own(file.configs()).stream().map(this::config).toList(),
                 networks.external(),
-                external(file.secrets()),
+                external(file.deployedSecrets()),
                 external(file.configs()));
         if (reading != Reading.PEER) {
             LimitCheck.check(stack, file, diagnostics);

@@ -28,6 +28,21 @@ public record ComposeFile(
         configs = copy(configs);
     }
 
+    /** The secrets that the cluster gets: all except those that only builds use. */
+    public SortedMap<String, FileObject> deployedSecrets() {
+        SortedMap<String, FileObject> deployed = new TreeMap<>(secrets);
+        services.values().stream()
+                .flatMap(service -> service.build().stream())
+                .flatMap(build -> build.secrets().stream())
+                .forEach(use -> deployed.remove(use.source().value()));
+        services.values().stream()
+                .flatMap(service -> service.secrets().stream())
+                .map(use -> use.source().value())
+                .forEach(
+                        name -> Optional.ofNullable(secrets.get(name)).ifPresent(secret -> deployed.put(name, secret)));
+        return deployed;
+    }
+
     private static <V> SortedMap<String, V> copy(SortedMap<String, V> map) {
         return Collections.unmodifiableSortedMap(new TreeMap<>(map));
     }

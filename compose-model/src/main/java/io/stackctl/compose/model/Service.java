@@ -1,5 +1,7 @@
 package io.stackctl.compose.model;
 
+import io.stackctl.spec.DeviceRequest;
+import io.stackctl.spec.Hooks;
 import io.stackctl.yaml.Span;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +38,63 @@ public record Service(
         List<Dependency> dependsOn,
         Pace pace,
         List<String> preDeploy,
-        Optional<Schedule> schedule) {
+        Optional<Schedule> schedule,
+        Optional<Build> build,
+        Hooks hooks,
+        List<DeviceRequest> deviceRequests) {
+
+    /** Creates a service without a build, hooks or device requests. */
+    public Service(
+            String name,
+            Span span,
+            Optional<Located<String>> image,
+            Command command,
+            Names names,
+            List<Mount> mounts,
+            List<Located<String>> tmpfs,
+            List<FileUse> secrets,
+            List<FileUse> configs,
+            List<Attachment> networks,
+            List<Port> ports,
+            Security security,
+            Access access,
+            Optional<Healthcheck> healthcheck,
+            Optional<Logging> logging,
+            SortedMap<String, String> labels,
+            Deploy deploy,
+            Optional<Located<String>> restart,
+            List<Dependency> dependsOn,
+            Pace pace,
+            List<String> preDeploy,
+            Optional<Schedule> schedule) {
+        this(
+                name,
+                span,
+                image,
+                command,
+                names,
+                mounts,
+                tmpfs,
+                secrets,
+                configs,
+                networks,
+                ports,
+                security,
+                access,
+                healthcheck,
+                logging,
+                labels,
+                deploy,
+                restart,
+                dependsOn,
+                pace,
+                preDeploy,
+                schedule,
+                Optional.empty(),
+                Hooks.NONE,
+                List.of());
+    }
+
     /** Creates a service without a schedule or a pre-deploy command. */
     public Service(
             String name,
@@ -105,5 +163,6 @@ public record Service(
         ports = List.copyOf(ports);
         dependsOn = List.copyOf(dependsOn);
         preDeploy = List.copyOf(preDeploy);
+        deviceRequests = List.copyOf(deviceRequests);
     }
 }

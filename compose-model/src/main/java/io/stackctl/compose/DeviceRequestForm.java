@@ -1,0 +1,122 @@
+package io.stackctl.compose;
+
+import io.stackctl.diagnostic.Code;
+import io.stackctl.spec.DeviceRequest;
+import io.stackctl.yaml.Yaml;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Normalizes and binds the keys that ask the engine for devices: {@code gpus}, reservations and CDI names. */
+final class DeviceRequestForm {
+    private static final String ALL = "all";
+    private static final String CAPABILITIES = "capabilities";
+
+    private static final Map<String, Form> KEYS = Map.of(
+            CAPABILITIES,
+            Forms::texts,
+            "count",
+            DeviceRequestForm::count,
+            "device_ids",
+            Forms::texts,
+            "driver",
+            Forms::text,
+            "options",
+            Forms::pairs);
+
+    private DeviceRequestForm() {}
+
+    /** {@code all}, or a list of requests. */
+    static Optional<Yaml> gpus(Yaml value, Context context) {
+        if (value instanceof Yaml.Sequence) {
+            return Forms.list(DeviceRequestForm::request).apply(value, context);
+        }
+        if (!Forms.given(value).equals(ALL)) {
+            return context.refuse(
+                    value.span(),
+                    Code.INVALID_VALUE,
+                    "`gpus` must be `all` or a list",
+                    "for one GPU, write `gpus: [{count: 1}]`");
+        }
+        return Optional.of(new Yaml.Sequence(List.of(Trees.empty(value.span()).with("count", value)), value.span()));
+    }
+
+    /** One item of {@code deploy.resources.reservations.devices}. */
+    static Optional<Yaml> reservation(Yaml value, Context context) {
+        if (value instanceof Yaml.Mapping given
+                && ValueReader.of(given).items(CAPABILITIES).isEmpty()) {
+            return context.refuse(
+                    value.span(),
+                    Code.INVALID_RESOURCES,
+                    "a device reservation needs `capabilities`",
+                    "for example, `capabilities: [gpu]`");
+        }
+        return request(value, context);
+    }
+
+    private static Optional<Yaml> request(Yaml value, Context context) {
+        Optional<Yaml.Mapping> request = ValueReader.asMapping(value).map(given -> Forms.apply(given, KEYS, context));
+        if (request.map(ValueReader::of)
+                .filter(found -> found.has("count") && found.has("device_ids"))
+                .isPresent()) {
+            return context.refuse(
+                    value.span(),
+                    Code.CONFLICTING_KEYS,
+                    "this device request has both `count` and `device_ids`",
+                    "keep one of them");
+        }
+        return request.map(Yaml.class::cast);
+    }
+
+    private static Optional<Yaml> count(Yaml value, Context context) {
+        String text = Forms.given(value);
+        if (text.equalsIgnoreCase(ALL) || text.equals("-1")) {
+            return Optional.of(Yaml.Scalar.text(ALL, value.span()));
+        }
+        return text.matches("[0-9]{1,9}")
+                ? Optional.of(Yaml.Scalar.number(Long.parseLong(text), value.span()))
+                : context.refuse(
+                        value.span(),
+                        Code.INVALID_NUMBER,
+                        "`count` must be a number of devices, or `all`",
+                        "for example, `1`");
+    }
+
+    /** Whether an item of {@code devices} is a Container Device Interface name, such as {@code nvidia.com/gpu=all}. */
+    static boolean isCdi(String device) {
+        return device.matches("[\\w.-]+/[\\w.-]+=[\\w.:-]+");
+    }
+
+    static List<DeviceRequest> bind(ValueReader service) {
+        List<DeviceRequest> requests = new ArrayList<>();
+        service.section("deploy")
+                .section("resources")
+                .section("reservations")
+                .mappings("devices")
+                .forEach(request -> requests.add(bind(request, List.of())));
+        service.mappings("gpus").forEach(request -> requests.add(bind(request, List.of("gpu"))));
+        List<String> named = service.texts("devices").stream()
+                .filter(DeviceRequestForm::isCdi)
+                .toList();
+        if (!named.isEmpty()) {
+            requests.add(new DeviceRequest("cdi", 0, named, List.of(), new TreeMap<>()));
+        }
+        return requests.stream().distinct().toList();
+    }
+
+    private static DeviceRequest bind(ValueReader request, List<String> implied) {
+        List<String> ids = request.texts("device_ids");
+        String count = request.text("count").orElse(ids.isEmpty() ? ALL : "0");
+        return new DeviceRequest(
+                request.text("driver").orElse(""),
+                count.equals(ALL) ? DeviceRequest.ALL : Integer.parseInt(count),
+                ids,
+                Stream.concat(request.texts(CAPABILITIES).stream(), implied.stream())
+                        .distinct()
+                        .toList(),
+                request.pairs("options"));
+    }
+}

@@ -1,0 +1,81 @@
+package io.stackctl.compose;
+
+import io.stackctl.compose.model.ImageReference;
+import io.stackctl.diagnostic.Code;
+import io.stackctl.spec.Hooks;
+import io.stackctl.yaml.Yaml;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Normalizes and binds {@code pre_start}, {@code post_start} and {@code pre_stop}. */
+final class HookForm {
+    static final String PRE_START = "pre_start";
+
+    private static final Map<String, Form> IN_CONTAINER = Map.of(
+            "command", Forms::command,
+            "environment", HookForm::environment,
+            "privileged", Forms::flag,
+            "user", Forms::text,
+            "working_dir", Forms::text);
+
+    private HookForm() {}
+
+    /** A hook that runs in the service's container. */
+    static Optional<Yaml> inContainer(Yaml value, Context context) {
+        Optional<Yaml.Mapping> hook =
+                ValueReader.asMapping(value).map(given -> Forms.apply(given, IN_CONTAINER, context));
+        if (hook.filter(found -> found.get("command").isEmpty()).isPresent()) {
+            return context.refuse(value.span(), Code.INVALID_COMMAND, "this hook has no command", "add `command:`");
+        }
+        return hook.map(Yaml.class::cast);
+    }
+
+    /** A hook that runs in a container of its own. */
+    static Optional<Yaml> beforeStart(Yaml value, Context context) {
+        Map<String, Form> keys = new HashMap<>(IN_CONTAINER);
+        keys.put("image", Forms::text);
+        keys.put("per_replica", Forms::flag);
+        Optional<Yaml.Mapping> hook = ValueReader.asMapping(value).map(given -> Forms.apply(given, keys, context));
+        if (hook.filter(found ->
+                        found.get("command").isEmpty() && found.get("image").isEmpty())
+                .isPresent()) {
+            return context.refuse(
+                    value.span(),
+                    Code.INVALID_COMMAND,
+                    "this hook has no command",
+                    "add `command:`, or an `image:` that has one");
+        }
+        return hook.map(Yaml.class::cast);
+    }
+
+    private static Optional<Yaml> environment(Yaml value, Context context) {
+        return EnvironmentForm.unresolved(value, context)
+                .flatMap(ValueReader::asMapping)
+                .map(variables -> EnvironmentForm.withInheritedValues(variables, context));
+    }
+
+    static Hooks bind(ValueReader service) {
+        return new Hooks(bind(service, PRE_START), bind(service, "post_start"), bind(service, "pre_stop"));
+    }
+
+    /** A hook that names the service's image gets the same version of it as the service, also if it is built. */
+    private static List<Hooks.Hook> bind(ValueReader service, String key) {
+        return service.mappings(key).stream()
+                .map(hook -> new Hooks.Hook(
+                        hook.texts("command"),
+                        image(hook).filter(image -> !image(service).equals(Optional.of(image))),
+                        hook.text("user"),
+                        hook.text("working_dir"),
+                        hook.pairs("environment").entrySet().stream()
+                                .map(variable -> variable.getKey() + "=" + variable.getValue())
+                                .toList(),
+                        hook.flag("privileged")))
+                .toList();
+    }
+
+    static Optional<String> image(ValueReader owner) {
+        return owner.text("image").flatMap(ImageReference::parse).map(ImageReference::withTag);
+    }
+}

@@ -1,0 +1,84 @@
+package io.stackctl.compose;
+
+import io.stackctl.diagnostic.Code;
+import io.stackctl.yaml.Yaml;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+
+/** Gives one service the defaults of Compose, and translates its keys that a stack expresses differently. */
+final class ProjectDefaults {
+    /** The kernel's default CPU period in microseconds. */
+    private static final String CPU_PERIOD = "100000";
+
+    private static final int CPU_DIGITS = 3;
+
+    private ProjectDefaults() {}
+
+    static Yaml.Mapping apply(Yaml.Key name, Yaml.Mapping service, Context context) {
+        return cpuQuota(pullPolicy(networkMode(healthcheck(restart(name, service)))), context);
+    }
+
+    /** Compose does not restart a container unless the file says so. Jobs and schedules keep their own defaults. */
+    private static Yaml.Mapping restart(Yaml.Key name, Yaml.Mapping service) {
+        ValueReader reader = ValueReader.of(service);
+        ValueReader deploy = reader.section("deploy");
+        boolean runsToCompletion = deploy.text("mode").orElse("").endsWith("-job") || reader.has(ScheduleForm.KEY);
+        String restart = reader.text("restart").orElse(runsToCompletion ? "" : "no");
+        return deploy.has("restart_policy") || !restart.equals("no")
+                ? service
+                : Trees.put(
+                        service.without("restart"),
+                        List.of("deploy", "restart_policy", "condition"),
+                        Yaml.Scalar.text("none", name.span()));
+    }
+
+    private static Yaml.Mapping healthcheck(Yaml.Mapping service) {
+        Yaml.Mapping check = Trees.child(service, "healthcheck");
+        return ValueReader.of(check).flag("disable") ? service.with("healthcheck", check.without("test")) : service;
+    }
+
+    /** The engine's default bridge reaches no other node, so the stack's default network takes its place. */
+    private static Yaml.Mapping networkMode(Yaml.Mapping service) {
+        String mode = ValueReader.of(service).text("network_mode").orElse("");
+        return mode.equals("bridge") || mode.equals("default") ? service.without("network_mode") : service;
+    }
+
+    /** Every deploy builds images and checks the registry, which satisfies these policies. */
+    private static Yaml.Mapping pullPolicy(Yaml.Mapping service) {
+        String policy = ValueReader.of(service).text("pull_policy").orElse("");
+        return policy.matches("build|refresh|daily|weekly|every_.*") ? service.without("pull_policy") : service;
+    }
+
+    private static Yaml.Mapping cpuQuota(Yaml.Mapping service, Context context) {
+        ValueReader reader = ValueReader.of(service);
+        Yaml.Mapping rest = service.without("cpu_quota").without("cpu_period");
+        String quota = reader.text("cpu_quota").orElse("0");
+        String period =
+                reader.text("cpu_period").filter(text -> !text.equals("0")).orElse(CPU_PERIOD);
+        if (quota.equals("0") || quota.equals("-1")) {
+            return rest;
+        }
+        if (!quota.matches("[1-9][0-9]{0,11}") || !period.matches("[1-9][0-9]{0,11}")) {
+            context.refuse(
+                    reader.valueSpan("cpu_quota"),
+                    Code.INVALID_NUMBER,
+                    "`cpu_quota` and `cpu_period` must be numbers of microseconds",
+                    "or use `cpus`");
+            return rest;
+        }
+        if (reader.section("deploy").section("resources").section("limits").has("cpus")) {
+            context.refuse(
+                    reader.keySpan("cpu_quota"),
+                    Code.CONFLICTING_KEYS,
+                    "`cpu_quota` conflicts with `cpus`",
+                    "keep one of them");
+            return rest;
+        }
+        BigDecimal cpus = new BigDecimal(quota).divide(new BigDecimal(period), CPU_DIGITS, RoundingMode.UP);
+        return Trees.put(
+                rest,
+                List.of("deploy", "resources", "limits", "cpus"),
+                Yaml.Scalar.text(cpus.stripTrailingZeros().toPlainString(), reader.valueSpan("cpu_quota")));
+    }
+}

@@ -1,0 +1,92 @@
+package io.stackctl.compose;
+
+import static java.util.Map.entry;
+
+import io.stackctl.diagnostic.Code;
+import io.stackctl.yaml.Yaml;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The service keys that are normalized differently for {@link Reading#PROJECT}. */
+final class ProjectForms {
+    private static final Map<String, Form> KEYS = Map.ofEntries(
+            entry("command", (value, context) -> orIfEmpty(value, context, List.of())),
+            // One empty argument is how the engine is told to drop the image's entrypoint.
+            entry(
+                    "entrypoint",
+                    (value, context) -> orIfEmpty(value, context, List.of(Yaml.Scalar.text("", value.span())))),
+            entry("cpu_quota", Forms::asIs),
+            entry("cpu_shares", Forms::asIs),
+            entry("cpuset", Forms::asIs),
+            entry("env_file", ProjectForms::envFiles),
+            entry("gpus", DeviceRequestForm::gpus),
+            entry(
+                    "label_file",
+                    (value, context) -> Forms.texts(value, context)
+                            .flatMap(paths -> Forms.list(ProjectForms::path).apply(paths, context))),
+            entry("memswap_limit", Forms::asIs),
+            entry("post_start", Forms.list(HookForm::inContainer)),
+            entry("pre_start", Forms.list(HookForm::beforeStart)),
+            entry("pre_stop", Forms.list(HookForm::inContainer)),
+            entry("security_opt", Forms.list(ProjectForms::securityOption)),
+            entry("volumes_from", Forms::texts));
+
+    private ProjectForms() {}
+
+    /** Returns the forms of a stack with those of a project laid over them. */
+    static Map<String, Form> over(Map<String, Form> ofStack) {
+        Map<String, Form> keys = new HashMap<>(ofStack);
+        keys.putAll(KEYS);
+        return Map.copyOf(keys);
+    }
+
+    /** An empty command is kept, because it overrides an earlier file or the image. Only null means the default. */
+    private static Optional<Yaml> orIfEmpty(Yaml value, Context context, List<Yaml> ifEmpty) {
+        boolean isNull = value instanceof Yaml.Scalar scalar && scalar.isNull();
+        return Forms.command(value, context)
+                .or(() -> Optional.of(new Yaml.Sequence(isNull ? List.of() : ifEmpty, value.span())));
+    }
+
+    /** The files are read after merging, so each path must keep the directory of its own file. */
+    private static Optional<Yaml> envFiles(Yaml value, Context context) {
+        Form file = (item, _) -> {
+            Yaml.Mapping longForm = ValueReader.asMapping(item)
+                    .orElseGet(() -> Trees.empty(item.span()).with("path", item));
+            return longForm.get("path").flatMap(given -> path(given, context)).map(path -> longForm.with("path", path));
+        };
+        return EnvironmentForm.files(value, context)
+                .flatMap(files -> Forms.list(file).apply(files, context));
+    }
+
+    private static Optional<Yaml> path(Yaml value, Context context) {
+        return Forms.print(value).map(path -> Yaml.Scalar.text(context.local(path), value.span()));
+    }
+
+    /** The engine takes the content of a seccomp profile; the path is one of this host. */
+    private static Optional<Yaml> securityOption(Yaml value, Context context) {
+        String[] parts = Forms.given(value).split("[:=]", 2);
+        if (parts.length < 2
+                || !parts[0].equals("seccomp")
+                || parts[1].startsWith("{")
+                || List.of("unconfined", "builtin").contains(parts[1])) {
+            return Forms.text(value, context);
+        }
+        String problem = "cannot read the seccomp profile `" + parts[1] + "`";
+        return switch (context.files().read(context.local(parts[1]))) {
+            case Files.Content.Failed(var reason) ->
+                context.refuse(value.span(), Code.UNREADABLE_FILE, problem, reason);
+            case Files.Content.Found found -> {
+                try {
+                    yield Optional.of(
+                            Yaml.Scalar.text("seccomp=" + JsonMapper.shared().readTree(found.bytes()), value.span()));
+                } catch (JacksonException _) {
+                    yield context.refuse(value.span(), Code.UNREADABLE_FILE, problem, "it is not valid JSON");
+                }
+            }
+        };
+    }
+}

@@ -1,0 +1,43 @@
+package io.stackctl.compose;
+
+import io.stackctl.yaml.Yaml;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Rewrites a merged Compose project as the stack that behaves like it. The result uses only keys that a stack has, apart
+ * from builds, hooks and device requests, so {@code config --project} shows what is deployed.
+ */
+final class ProjectMeaning {
+    private ProjectMeaning() {}
+
+    static Yaml.Mapping apply(Yaml.Mapping file, Context context) {
+        Yaml.Mapping result = readFiles(file, context);
+        result = Trees.mapServices(
+                result, (name, service) -> ProjectDefaults.apply(name, UniqueEntries.apply(service), context));
+        result = VolumesFrom.apply(result, context);
+        result = ProjectAliases.apply(result, context);
+        return ProjectObjects.apply(result, context);
+    }
+
+    /** Reads {@code env_file} and {@code label_file}. Explicit values win over those of any file. */
+    static Yaml.Mapping readFiles(Yaml.Mapping file, Context context) {
+        return Trees.mapServices(
+                file,
+                (_, service) -> labels(EnvironmentForm.resolve(service, context).without("env_file"), context));
+    }
+
+    private static Yaml.Mapping labels(Yaml.Mapping service, Context context) {
+        List<Yaml.Entry> labels = new ArrayList<>();
+        for (Yaml path : ValueReader.of(service).items("label_file")) {
+            labels.addAll(EnvironmentForm.readFile(
+                    Trees.empty(path.span()).with("path", path), "label", context.environment()::get, context));
+        }
+        if (labels.isEmpty()) {
+            return service.without("label_file");
+        }
+        Yaml.Mapping own = Trees.child(service, "labels");
+        labels.addAll(own.entries().values());
+        return service.without("label_file").with("labels", Yaml.Mapping.of(labels, own.span()));
+    }
+}

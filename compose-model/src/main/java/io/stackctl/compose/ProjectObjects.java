@@ -1,0 +1,62 @@
+package io.stackctl.compose;
+
+import io.stackctl.diagnostic.Code;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.yaml.Yaml;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Gives the top-level volumes, secrets and configs of a project the meaning that they have in Compose. */
+final class ProjectObjects {
+    private ProjectObjects() {}
+
+    static Yaml.Mapping apply(Yaml.Mapping file, Context context) {
+        Yaml.Mapping result = withoutUnused(withoutUnused(withoutUnused(file, "secrets"), "configs"), "volumes");
+        return result.get("volumes").isEmpty()
+                ? result
+                : result.with(
+                        "volumes",
+                        Trees.mapValues(
+                                Trees.child(result, "volumes"),
+                                volume -> volume((Yaml.Mapping) volume.value(), context)));
+    }
+
+    /** Compose ignores objects that no active service uses, so their files need not exist. */
+    private static Yaml.Mapping withoutUnused(Yaml.Mapping file, String section) {
+        Set<String> used = new HashSet<>();
+        ValueReader services = ValueReader.of(file).section("services");
+        for (Yaml.Entry entry : services.entries()) {
+            ValueReader service = services.section(entry.key().name());
+            for (ValueReader user : List.of(service, service.section(BuildForm.KEY))) {
+                user.mappings(section).forEach(use -> use.text("source").ifPresent(used::add));
+            }
+        }
+        Yaml.Mapping objects = Trees.child(file, section);
+        List<Yaml.Entry> kept = objects.entries().values().stream()
+                .filter(object -> used.contains(object.key().name()))
+                .toList();
+        return kept.isEmpty() ? file.without(section) : file.with(section, Yaml.Mapping.of(kept, objects.span()));
+    }
+
+    /** On one host, all containers that mount a volume see the same data. */
+    private static Yaml volume(Yaml.Mapping volume, Context context) {
+        ValueReader reader = ValueReader.of(volume);
+        ValueReader options = reader.section("driver_opts");
+        if (List.of(options.text("o").orElse("").split(",", -1)).contains("bind")) {
+            options.located("device")
+                    .filter(device -> !PathNames.isAbsolute(device.value()))
+                    .ifPresent(device -> context.refuse(
+                            device.span(),
+                            Code.INVALID_VOLUME,
+                            "the nodes do not have the directory `" + device.value() + "`",
+                            "mount the directory in the services' `volumes`, or use an absolute path of the nodes"));
+        }
+        return reader.flag("external")
+                ? volume
+                : Trees.put(
+                        volume,
+                        List.of("labels", MountSpec.Volume.SHARED_LABEL),
+                        Yaml.Scalar.text("true", volume.span()));
+    }
+}

@@ -1,0 +1,65 @@
+package io.stackctl.compose;
+
+import io.stackctl.yaml.Yaml;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Removes the list entries of a service that Compose treats as duplicates. The last one wins. */
+final class UniqueEntries {
+    private static final Map<String, Function<ValueReader, Object>> KEYED = Map.of(
+            "volumes", mount -> PathNames.clean(mount.text("target").orElse("")),
+            "secrets", use -> PathNames.resolve("/run/secrets", target(use)),
+            "configs", use -> PathNames.resolve("/", target(use)),
+            "ports", UniqueEntries::port);
+
+    private static final List<String> PLAIN = List.of(
+            "cap_add",
+            "cap_drop",
+            "depends_on",
+            "devices",
+            "dns",
+            "dns_opt",
+            "dns_search",
+            "extra_hosts",
+            "group_add",
+            "links",
+            "security_opt",
+            "tmpfs");
+
+    private UniqueEntries() {}
+
+    static Yaml.Mapping apply(Yaml.Mapping service) {
+        Yaml.Mapping result = service;
+        for (String key : service.entries().keySet()) {
+            Function<ValueReader, Object> identity = KEYED.get(key);
+            if (identity != null) {
+                result = unique(result, key, item -> identity.apply(ValueReader.of((Yaml.Mapping) item)));
+            } else if (PLAIN.contains(key)) {
+                result = unique(result, key, Forms::given);
+            }
+        }
+        return result;
+    }
+
+    private static Yaml.Mapping unique(Yaml.Mapping service, String key, Function<Yaml, Object> identity) {
+        List<Yaml> items = ValueReader.of(service).items(key);
+        Map<Object, Yaml> kept = new LinkedHashMap<>();
+        items.forEach(item -> kept.put(identity.apply(item), item));
+        return kept.size() == items.size() ? service : Trees.withItems(service, key, List.copyOf(kept.values()));
+    }
+
+    private static String target(ValueReader use) {
+        return use.text("target").or(() -> use.text("source")).orElse("");
+    }
+
+    /** A port without an address is published on IPv4 and IPv6, so one entry stands for both wildcard addresses. */
+    private static Object port(ValueReader port) {
+        return List.of(
+                port.text(PortForms.ADDRESS).filter(address -> !address.equals("0.0.0.0") && !address.equals("::")),
+                port.text("published"),
+                port.text("target"),
+                port.text("protocol").orElse("tcp"));
+    }
+}

@@ -1,0 +1,152 @@
+package io.stackctl.compose;
+
+import io.stackctl.compose.model.Located;
+import io.stackctl.diagnostic.Code;
+import io.stackctl.yaml.Yaml;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Replaces {@code volumes_from} with the other service's mounts. Its anonymous volumes become named volumes, because
+ * only a name can be shared between tasks.
+ */
+final class VolumesFrom {
+    private static final String KEY = "volumes_from";
+    private static final String REMEDY = "define a volume under the top-level `volumes` and mount it in each service";
+
+    private final Yaml.Mapping services;
+    private final Context context;
+
+    /** The final mounts of each service that lends or borrows. */
+    private final Map<String, List<Yaml>> mounts = new HashMap<>();
+
+    private final Set<String> lenders = new HashSet<>();
+    private final Set<String> resolving = new HashSet<>();
+    private final List<Yaml.Entry> newVolumes = new ArrayList<>();
+
+    private VolumesFrom(Yaml.Mapping services, Context context) {
+        this.services = services;
+        this.context = context;
+    }
+
+    static Yaml.Mapping apply(Yaml.Mapping file, Context context) {
+        VolumesFrom sharing = new VolumesFrom(Trees.child(file, "services"), context);
+        sharing.services
+                .entries()
+                .keySet()
+                .forEach(name -> sharing.sources(name).forEach(source -> sharing.lenders.add(lender(source))));
+        if (sharing.lenders.isEmpty()) {
+            return file;
+        }
+        Yaml.Mapping result = Trees.mapServices(file, (name, service) -> sharing.rewrite(name.name(), service));
+        Yaml.Mapping volumes = Trees.child(file, "volumes");
+        sharing.newVolumes.addAll(0, volumes.entries().values());
+        return sharing.newVolumes.isEmpty()
+                ? result
+                : result.with("volumes", Yaml.Mapping.of(sharing.newVolumes, volumes.span()));
+    }
+
+    private Yaml.Mapping rewrite(String name, Yaml.Mapping service) {
+        Yaml.Mapping result = Trees.withItems(service.without(KEY), "volumes", mounts(name));
+        for (Located<String> source : sources(name)) {
+            if (services.get(lender(source)).isPresent()) {
+                result = DependencyForm.withStarted(result, lender(source), source.span());
+            }
+        }
+        return UniqueEntries.apply(result);
+    }
+
+    /** Borrowed mounts come first, so that the service's own win at the same target. */
+    private List<Yaml> mounts(String name) {
+        List<Yaml> known = mounts.get(name);
+        if (known != null) {
+            return known;
+        }
+        resolving.add(name);
+        Map<String, Yaml> byTarget = new LinkedHashMap<>();
+        sources(name).forEach(source -> borrowed(source).forEach(mount -> byTarget.put(target(mount), mount)));
+        for (Yaml mount : ValueReader.of(Trees.child(services, name)).items("volumes")) {
+            byTarget.put(target(mount), lenders.contains(name) ? named(name, (Yaml.Mapping) mount) : mount);
+        }
+        resolving.remove(name);
+        List<Yaml> all = List.copyOf(byTarget.values());
+        mounts.put(name, all);
+        return all;
+    }
+
+    private List<Yaml> borrowed(Located<String> source) {
+        String lender = lender(source);
+        if (source.value().startsWith("container:")) {
+            return refuse(
+                    source, Code.FORBIDDEN_KEY, "a task cannot use the volumes of a container outside the project");
+        }
+        if (services.get(lender).isEmpty()) {
+            return refuse(
+                    source,
+                    Code.UNDEFINED_REFERENCE,
+                    "`volumes_from` names service `" + lender + "`, which the file does not define");
+        }
+        if (resolving.contains(lender) || resolving.size() > Limits.VOLUMES_FROM_DEPTH) {
+            return refuse(
+                    source,
+                    Code.CIRCULAR_REFERENCE,
+                    "`volumes_from` forms a cycle, or a chain of more than " + Limits.VOLUMES_FROM_DEPTH + " services");
+        }
+        List<Yaml.Mapping> shared = mounts(lender).stream()
+                .map(Yaml.Mapping.class::cast)
+                .filter(mount -> !ValueReader.of(mount).text("type").equals(Optional.of("tmpfs")))
+                .toList();
+        if (shared.isEmpty()) {
+            return refuse(
+                    source,
+                    Code.FORBIDDEN_KEY,
+                    "service `" + lender + "` lists no volumes, and those of its image cannot be shared");
+        }
+        if (shared.size() > Limits.VOLUMES_FROM_MOUNTS) {
+            return refuse(
+                    source,
+                    Code.LIMIT_EXCEEDED,
+                    "`volumes_from` can share at most " + Limits.VOLUMES_FROM_MOUNTS + " mounts");
+        }
+        boolean readOnly = source.value().endsWith(":ro");
+        return shared.stream()
+                .<Yaml>map(mount -> readOnly ? mount.with("read_only", Yaml.Scalar.bool(true, source.span())) : mount)
+                .toList();
+    }
+
+    private Yaml named(String service, Yaml.Mapping mount) {
+        ValueReader reader = ValueReader.of(mount);
+        if (reader.has("source") || !reader.text("type").equals(Optional.of("volume"))) {
+            return mount;
+        }
+        // String.hashCode is specified, so the name, and with it the data, is the same in every version.
+        String name = service + "-" + HexFormat.of().toHexDigits(target(mount).hashCode());
+        newVolumes.add(new Yaml.Entry(new Yaml.Key(name, mount.span()), Trees.empty(mount.span())));
+        return mount.with("source", Yaml.Scalar.text(name, mount.span()));
+    }
+
+    private List<Located<String>> sources(String service) {
+        return ValueReader.of(Trees.child(services, service)).locatedTexts(KEY);
+    }
+
+    private static String lender(Located<String> source) {
+        return source.value().replaceFirst("^service:", "").split(":", 2)[0];
+    }
+
+    private static String target(Yaml mount) {
+        return PathNames.clean(
+                ValueReader.of((Yaml.Mapping) mount).text("target").orElse(""));
+    }
+
+    private List<Yaml> refuse(Located<String> source, Code code, String message) {
+        context.refuse(source.span(), code, message, REMEDY);
+        return List.of();
+    }
+}
