@@ -85,7 +85,7 @@ final class DeviceRequestForm {
                         "for example, `1`");
     }
 
-    /** Whether an item of {@code devices} is a Container Device Interface name, such as {@code nvidia.com/gpu=all}. */
+    /** Whether the text is a Container Device Interface name, such as {@code nvidia.com/gpu=all}. */
     static boolean isCdi(String device) {
         return device.matches("[\\w.-]+/[\\w.-]+=[\\w.:-]+");
     }

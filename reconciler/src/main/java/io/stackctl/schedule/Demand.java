@@ -4,6 +4,8 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Vxlan;
+import io.stackctl.cluster.StoredImage;
+import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NetworkAttachment;
@@ -22,7 +24,7 @@ import java.util.Optional;
  * @param hostPorts the host ports that it needs exclusively, sorted
  * @param plugins the engine plugins that it needs, as {@code type/name}, excluding built-in plugins
  * @param encrypted its encrypted networks
- * @param storedImage whether the node must load its image from the managers
+ * @param format the log format that the node's daemon must read; an older daemon would skip part of the spec
  */
 public record Demand(
         Resources.Reservation reservation,
@@ -30,7 +32,11 @@ public record Demand(
         List<HostPort> hostPorts,
         List<String> plugins,
         List<NetworkId> encrypted,
-        boolean storedImage) {
+        int format) {
+
+    /** The log format that added lifecycle hooks and device requests. */
+    private static final int HOOKS_FORMAT = 7;
+
     /** stackctl implements this driver itself, so the engine does not need it. */
     private static final String OVERLAY = "overlay";
 
@@ -51,7 +57,7 @@ public record Demand(
             List<HostPort> hostPorts,
             List<String> plugins,
             List<NetworkId> encrypted) {
-        this(reservation, placement, hostPorts, plugins, encrypted, false);
+        this(reservation, placement, hostPorts, plugins, encrypted, 0);
     }
 
     /** The requirements of the spec's tasks, using the network drivers in the cluster state. */
@@ -87,7 +93,12 @@ public record Demand(
                                 .anyMatch(attachment -> attachment.network().equals(network.name())))
                         .map(Network::id)
                         .toList(),
-                spec.container().image().startsWith(StoredReference.PREFIX));
+                format(spec.container()));
+    }
+
+    private static int format(ContainerSpec container) {
+        boolean plain = container.command().hooks().isEmpty() && container.access().deviceRequests().isEmpty();
+        return Math.max(plain ? 0 : HOOKS_FORMAT, container.image().startsWith(StoredReference.PREFIX) ? StoredImage.FORMAT : 0);
     }
 
     private static List<String> plugins(ServiceSpec spec, List<NetworkSpec> networks) {

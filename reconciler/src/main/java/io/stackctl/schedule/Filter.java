@@ -52,6 +52,17 @@ enum Filter {
             return Filters.shortage(demand.reservation(), seat.load());
         }
     },
+    VERSION("outdated daemon on 1 node", "outdated daemon on %d nodes") {
+        @Override
+        boolean passes(Demand demand, NodeCandidate seat) {
+            return seat.node().description().formats() >= demand.format();
+        }
+
+        @Override
+        String reason(Demand demand, NodeCandidate seat) {
+            return "its daemon is too old to load an uploaded image, run hooks or request devices; upgrade it";
+        }
+    },
     PLUGINS("missing plugin on 1 node", "missing plugin on %d nodes") {
         @Override
         boolean passes(Demand demand, NodeCandidate seat) {
@@ -97,17 +108,6 @@ enum Filter {
             var platform = seat.node().description().platform();
             return (Filters.runs(demand.placement().platforms(), platform) ? "the image" : "the service")
                     + " does not run on " + platform.os() + "/" + platform.architecture();
-        }
-    },
-    STORED_IMAGE("outdated daemon on 1 node", "outdated daemon on %d nodes") {
-        @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
-            return !demand.storedImage() || seat.node().description().formats() >= StoredImage.FORMAT;
-        }
-
-        @Override
-        String reason(Demand demand, NodeCandidate seat) {
-            return "its daemon is too old to load an uploaded image; upgrade it";
         }
     },
 

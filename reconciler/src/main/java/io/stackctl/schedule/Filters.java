@@ -49,10 +49,10 @@ final class Filters {
         var constraints = Constraints.all(demand.placement().constraints());
         return seat -> Filter.READY.passes(demand, seat)
                 && Filter.ENGINE.passes(demand, seat)
+                && Filter.VERSION.passes(demand, seat)
                 && Filter.PLUGINS.passes(demand, seat)
                 && constraints.test(seat.node())
-                && Filter.PLATFORM.passes(demand, seat)
-                && Filter.STORED_IMAGE.passes(demand, seat);
+                && Filter.PLATFORM.passes(demand, seat);
     }
 
     static boolean runsOn(Placement placement, Node node) {

@@ -55,6 +55,21 @@ class FiltersTest {
                                 List.of(Nodes.in(Nodes.node("id0"), Node.State.DOWN), ONE, TWO),
                                 "no suitable node (scheduling constraints not satisfied on 2 nodes; 1 node not"
                                         + " available for new tasks)"),
+                        new Case(
+                                "hooks need a current daemon",
+                                Specs.hooked(),
+                                List.of(ONE, Nodes.reading(TWO, 7)),
+                                "id2"),
+                        new Case(
+                                "one old daemon",
+                                Specs.hooked(),
+                                List.of(Nodes.reading(ONE, 6)),
+                                "no suitable node (outdated daemon on 1 node)"),
+                        new Case(
+                                "two old daemons",
+                                Specs.hooked(),
+                                List.of(ONE, TWO),
+                                "no suitable node (outdated daemon on 2 nodes)"),
                         new Case("enough memory", memory(8192), List.of(ONE), "id1"),
                         new Case(
                                 "too little memory",

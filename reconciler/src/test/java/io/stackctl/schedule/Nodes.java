@@ -71,6 +71,20 @@ final class Nodes {
                         old.hostname(), old.platform(), nanoCpus, memoryBytes, old.generic(), 1, old.engine()));
     }
 
+    static Node reading(Node node, int formats) {
+        var old = node.description();
+        return describe(
+                node,
+                new Node.Description(
+                        old.hostname(),
+                        old.platform(),
+                        old.nanoCpus(),
+                        old.memoryBytes(),
+                        old.generic(),
+                        formats,
+                        old.engine()));
+    }
+
     static Node with(Node node, Node.Engine engine) {
         var old = node.description();
         return describe(

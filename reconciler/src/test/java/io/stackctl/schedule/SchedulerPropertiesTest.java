@@ -74,6 +74,7 @@ class SchedulerPropertiesTest {
                     random.nextInt(1, 5) * 1024L * Nodes.MIB);
             nodes[i] = switch (random.nextInt(9)) {
                 case 8 -> Nodes.withWireguard(node);
+                case 7 -> Nodes.reading(node, 7);
                 case 0 -> Nodes.in(node, Node.State.DOWN);
                 case 1 -> node.with(Node.Availability.PAUSE, Instant.EPOCH);
                 case 2 -> Nodes.on(node, "linux", "aarch64");
@@ -84,7 +85,8 @@ class SchedulerPropertiesTest {
     }
 
     private static ServiceSpec spec(Random random) {
-        return switch (random.nextInt(8)) {
+        return switch (random.nextInt(9)) {
+            case 8 -> Specs.hooked();
             case 0 -> Specs.constrained("node.labels.zone!=" + random.nextInt(3));
             case 1 -> Specs.atMost(1 + random.nextInt(2));
             case 2 -> Specs.hostPort(80, Protocol.TCP, "");

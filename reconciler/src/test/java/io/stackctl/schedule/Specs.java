@@ -4,6 +4,7 @@ import io.stackctl.spec.Command;
 import io.stackctl.spec.Constraint;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.EndpointMode;
+import io.stackctl.spec.Hooks;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.Mode;
@@ -108,6 +109,23 @@ final class Specs {
                 List.of(),
                 List.of(),
                 Optional.of(new LogDriver(name, Immutable.emptyMap())));
+    }
+
+    static ServiceSpec hooked() {
+        var hook = new Hooks.Hook(
+                List.of("migrate"), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false);
+        var command = new Command(
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                false,
+                false,
+                Optional.empty(),
+                new Hooks(List.of(hook), List.of(), List.of()));
+        return plain().withContainer(plain().container().withCommand(command));
     }
 
     static ServiceSpec on(String network) {

@@ -46,6 +46,7 @@ final class ReleaseSteps {
             case "externals" -> service.externals = true;
             case "volume" -> service.volumes.add(option[1]);
             case "read-only" -> service.readOnly = true;
+            case "project" -> service.project = true;
             case "node" -> service.node = option[1];
             case "start-first" -> service.startFirst = true;
             case "reserves" -> service.reserves = true;

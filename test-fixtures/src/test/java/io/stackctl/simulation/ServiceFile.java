@@ -67,6 +67,9 @@ final class ServiceFile {
 
     boolean readOnly;
 
+    /** Whether its replicas share one copy of each volume, as with {@code --project}. */
+    boolean project;
+
     /** The only node that its constraints allow; empty for any. */
     String node = "";
 
@@ -88,6 +91,7 @@ final class ServiceFile {
         copy.rollsBack = rollsBack;
         copy.volumes = new TreeSet<>(volumes);
         copy.readOnly = readOnly;
+        copy.project = project;
         copy.node = node;
         copy.upload = upload;
         return copy;
@@ -162,6 +166,9 @@ final class ServiceFile {
             }
             var labels =
                     name.equals("cache") ? Map.of(MountSpec.Volume.DISPOSABLE_LABEL, "true") : Map.<String, String>of();
+            var labels = name.equals("cache")
+                    ? Map.of(MountSpec.Volume.DISPOSABLE_LABEL, "true")
+                    : project ? Map.of(MountSpec.Volume.SHARED_LABEL, "true") : Map.<String, String>of();
             mounts.add(new MountSpec.Volume(
                     Optional.of(stack + "_" + name),
                     "/" + name,
@@ -227,6 +234,7 @@ final class ServiceFile {
                 + volumes.stream().map(" volume="::concat).collect(Collectors.joining())
                 + (readOnly ? " read-only" : "") + (upload == 0 ? "" : " upload=" + upload)
                 + (node.isEmpty() ? "" : " node=" + node)
+                + (readOnly ? " read-only" : "") + (project ? " project" : "") + (node.isEmpty() ? "" : " node=" + node)
                 + (startFirst ? " start-first" : "")
                 + (rollsBack ? " failure_action=rollback" : "");
     }

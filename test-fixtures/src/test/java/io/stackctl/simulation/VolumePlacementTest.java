@@ -74,6 +74,14 @@ class VolumePlacementTest {
     }
 
     @Test
+    void theReplicasOfAProjectShareOneCopy() {
+        steps.deploy("web good:1 replicas=3 volume=data project");
+        var home = nodes("web").getFirst();
+        steps.deploy("web good:2 replicas=4 volume=data project");
+        assertThat(nodes("web")).hasSize(4).containsOnly(home);
+    }
+
+    @Test
     void servicesThatShareVolumesArePlacedWhereAllOfThemMayRun() {
         steps.deploy(
                 "app good:1 replicas=1 volume=data",

@@ -263,7 +263,9 @@ public final class ContainerRequest {
                     .put("Count", request.count());
             strings(body, "DeviceIDs", request.ids());
             // The outer list holds alternatives; a driver must have all capabilities of the inner list.
-            request.capabilities().forEach(body.putArray("Capabilities").addArray()::add);
+            if (!request.capabilities().isEmpty()) {
+                request.capabilities().forEach(body.putArray("Capabilities").addArray()::add);
+            }
             body.set("Options", map(request.options()));
         }
         if (access.sharedMemoryBytes() > 0) {
