@@ -36,8 +36,6 @@ final class OperatorScript {
     private final SplittableRandom project;
 
     private final boolean binds;
-    /** Whether the files are deployed as Compose projects. */
-    private final boolean projects;
 
     private final Map<String, StackFile> files = new TreeMap<>();
     private final List<OperatorCommand> script = new ArrayList<>();
@@ -52,7 +50,7 @@ final class OperatorScript {
         volumes = storage.nextInt(3) == 0;
         project = new SplittableRandom(seed * 59 + 11);
         binds = project.nextInt(3) == 0;
-        projects = new SplittableRandom(seed * 59 + 11).nextInt(3) == 0;
+
         twoStacks = oneIn(4);
         migrations = oneIn(2);
     }
@@ -217,7 +215,7 @@ final class OperatorScript {
         service.reserves = oneIn(12);
         service.startFirst = oneIn(4);
         service.rollsBack = oneIn(4);
-        service.project = volumes && projects;
+        service.project = volumes && binds;
         for (int i = volumes ? storage.nextInt(3) : 0; i > 0; i--) {
             var volume = VOLUMES.get(storage.nextInt(VOLUMES.size()));
             service.volumes.add(binds && volume.equals("logs") ? ServiceFile.DATA_DIRECTORY : volume);

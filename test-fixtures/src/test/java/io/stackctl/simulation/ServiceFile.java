@@ -164,8 +164,7 @@ final class ServiceFile {
                 mounts.add(new MountSpec.Bind("/srv/" + stack, "/srv", readOnly, Optional.empty(), true));
                 continue;
             }
-            var labels =
-                    name.equals("cache") ? Map.of(MountSpec.Volume.DISPOSABLE_LABEL, "true") : Map.<String, String>of();
+
             var labels = name.equals("cache")
                     ? Map.of(MountSpec.Volume.DISPOSABLE_LABEL, "true")
                     : project ? Map.of(MountSpec.Volume.SHARED_LABEL, "true") : Map.<String, String>of();
@@ -233,8 +232,7 @@ final class ServiceFile {
                 + (reserves ? " reserves" : "")
                 + volumes.stream().map(" volume="::concat).collect(Collectors.joining())
                 + (readOnly ? " read-only" : "") + (upload == 0 ? "" : " upload=" + upload)
-                + (node.isEmpty() ? "" : " node=" + node)
-                + (readOnly ? " read-only" : "") + (project ? " project" : "") + (node.isEmpty() ? "" : " node=" + node)
+                + (project ? " project" : "") + (node.isEmpty() ? "" : " node=" + node)
                 + (startFirst ? " start-first" : "")
                 + (rollsBack ? " failure_action=rollback" : "");
     }

@@ -34,6 +34,37 @@ public final class Requests {
             Optional<String> gitRevision,
             SortedMap<String, String> registryAuth,
             DeploySettings conduct) {
+        public Deploy withStack(StackSpec other) {
+            return new Deploy(
+                    other,
+                    secrets,
+                    configs,
+                    prune,
+                    resolveImage,
+                    allowPending,
+                    author,
+                    message,
+                    gitRevision,
+                    registryAuth,
+                    conduct);
+        }
+
+        /** For a plan that only shows which images the managers cannot resolve. */
+        public Deploy asProbe() {
+            return new Deploy(
+                    stack,
+                    secrets,
+                    configs,
+                    prune,
+                    resolveImage,
+                    true,
+                    author,
+                    message,
+                    gitRevision,
+                    registryAuth,
+                    new DeploySettings("", Optional.empty(), 0));
+        }
+
         /** Omits the secret contents. */
         @Override
         public String toString() {

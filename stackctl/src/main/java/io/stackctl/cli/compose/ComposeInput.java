@@ -22,12 +22,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Loads compose files and reports every error with its location. */
 final class ComposeInput {
     private static final String PROFILES = "COMPOSE_PROFILES";
+    private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
 
     /**
      * The shortest possible stack name, so that without a stack only names that are invalid in every stack are
@@ -44,6 +47,11 @@ final class ComposeInput {
     private final List<Diagnostic> notes = new ArrayList<>();
 
     ComposeInput(CommandContext context, ComposeFileOption option, Reading reading) {
+        this(context, option, reading, Optional.empty());
+    }
+
+    /** {@code stack} is the name of the project, for interpolation. */
+    ComposeInput(CommandContext context, ComposeFileOption option, Reading reading, Optional<String> stack) {
 
         this.reading = reading;
         this.context = context;
@@ -59,8 +67,24 @@ final class ComposeInput {
         var read = withFiles
                 ? EnvironmentFiles.read(names, option.envFiles(), process, files)
                 : new EnvironmentFiles.Read(process, Diagnostics.none());
-        this.environment = read.environment();
-        this.ofEnvironment = read.diagnostics();
+        boolean project = reading == Reading.PROJECT;
+        this.environment =
+                project && !names.isEmpty() ? withProjectName(read.environment(), stack) : read.environment();
+        // Reading .env is a surprise only to users of docker stack.
+        this.ofEnvironment = new Diagnostics(read.diagnostics().all().stream()
+                .filter(found -> !project || found.code() != Code.DOT_ENV_READ)
+                .toList());
+    }
+
+    /** Compose always sets this variable. Without a stack, the name is that of the project's directory. */
+    private Environment withProjectName(Environment given, Optional<String> stack) {
+        var variables = new TreeMap<>(given.variables());
+        var name = stack.or(() -> given.get(PROJECT_NAME))
+                .orElseGet(() -> String.valueOf(directory().getFileName())
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^a-z0-9_-]", ""));
+        variables.put(PROJECT_NAME, new Environment.Variable(name, "the project"));
+        return new Environment(variables);
     }
 
     /** Returns the compose files, as given or as found in the project. There is at least one. */

@@ -1,6 +1,8 @@
 package io.stackctl.cli.compose;
 
+import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.ci.SourceLocation;
+import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
 import io.stackctl.cli.client.Requests.ResolveImage;
@@ -9,6 +11,8 @@ import io.stackctl.cli.command.CommandException;
 import io.stackctl.cli.command.StackNames;
 import io.stackctl.cli.registry.RegistryCredentials;
 import io.stackctl.cluster.Bytes;
+import io.stackctl.compose.Reading;
+import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.FileContent;
 import io.stackctl.spec.StackSpec;
 import java.nio.file.Path;
@@ -28,6 +32,12 @@ public final class StackInput {
     @Mixin
     private final ProjectOption project = new ProjectOption();
 
+    @Option(
+            names = "--build",
+            description =
+                    "Build the images of services that have a build section, and send them to the nodes; implied by --project")
+    private boolean build;
+
     @Option(names = "--prune", description = "Prune services that are no longer referenced")
     private boolean prune;
 
@@ -42,6 +52,10 @@ public final class StackInput {
 
     private final SortedMap<String, SourceLocation> places = new TreeMap<>();
     private final List<String> nowHonoured = new ArrayList<>();
+
+    /** The files that were read, if their images are built. */
+    private Optional<ComposeFile> building = Optional.empty();
+
     private Optional<ViolationLocator> locator = Optional.empty();
 
     /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
@@ -59,8 +73,10 @@ public final class StackInput {
             throws CommandException, InterruptedException {
         StackNames.check(stack);
         var resolve = resolveImage();
-        var files = new ComposeInput(context, compose, project.chosen());
+        var reading = build && project.chosen() == Reading.OURS ? Reading.OURS_WITH_BUILDS : project.chosen();
+        var files = new ComposeInput(context, compose, reading, Optional.of(stack));
         var file = files.forDeploy();
+        building = Optional.of(file).filter(_ -> reading.builds());
         file.services().forEach((name, service) -> places.put(name, DiagnosticAnnotations.place(service.span())));
         locator = Optional.of(new ViolationLocator(stack, file.tree()));
         var converted = files.converted(stack, file);
@@ -82,6 +98,24 @@ public final class StackInput {
                 GitRevision.of(Path.of(files.names().getFirst())),
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
                 conduct);
+    }
+
+    /** Builds as if {@code --build} had been given. */
+    public void enableBuilds() {
+        build = true;
+    }
+
+    /** With {@code --build} or {@code --project}, pins the services of the request to the images that it builds and delivers. */
+    public Requests.Deploy withImages(
+            CommandContext context,
+            ClusterClient client,
+            Requests.Deploy request,
+            ProjectImages.Delivery delivery,
+            boolean quiet)
+            throws CommandException, ClusterException, InterruptedException {
+        return building.isEmpty()
+                ? request
+                : new ProjectImages(context, client, delivery, quiet).resolve(building.get(), request);
     }
 
     /** Returns each service's location in the files, by short name. Available once the files have been read. */

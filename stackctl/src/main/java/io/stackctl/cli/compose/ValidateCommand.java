@@ -63,7 +63,7 @@ public final class ValidateCommand implements Callable<Integer> {
             StackNames.check(stack);
         }
         Optional<String> name = Optional.of(stack).filter(given -> !given.isEmpty());
-        Diagnostics found = new ComposeInput(context, compose, project.chosen(reading)).check(name);
+        Diagnostics found = new ComposeInput(context, compose, project.chosen(reading), name).check(name);
         DiagnosticAnnotations.tell(context, found);
         switch (output) {
             case "text" -> {

@@ -14,11 +14,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /** Runs the docker CLI, which knows how to reach the user's engine through contexts, TLS and SSH. */
-record LocalEngine(Map<String, String> environment) {
+public record LocalEngine(Map<String, String> environment) {
     private static final int ERROR_BYTES = 4 << 10;
 
     /** Consumes the standard output. */
-    interface Output<T> {
+    public interface Output<T> {
         T read(InputStream output) throws IOException;
     }
 
@@ -31,7 +31,7 @@ record LocalEngine(Map<String, String> environment) {
         }
     }
 
-    <T> T run(List<String> arguments, Output<T> output) throws IOException, InterruptedException {
+    public <T> T run(List<String> arguments, Output<T> output) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of(program()));
         command.addAll(arguments);
         var builder = new ProcessBuilder(command);
@@ -64,7 +64,7 @@ record LocalEngine(Map<String, String> environment) {
     }
 
     /** Java would search the PATH of this process, and not that of the command's environment. */
-    private String program() {
+    public String program() {
         return Arrays.stream(environment.getOrDefault("PATH", "").split(":"))
                 .filter(directory -> !directory.isEmpty())
                 .map(directory -> Path.of(directory, "docker"))

@@ -1,5 +1,6 @@
 package io.stackctl.cli.stack;
 
+import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClassPreloading;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.ClusterException;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  stackctl deploy -c docker-compose.yml demo",
             "  stackctl deploy -c base.yml -c production.yml --prune --timeout 5m demo",
+            "  stackctl deploy --project demo",
             "  stackctl deploy -c docker-compose.yml --canary 1 demo",
             "  stackctl deploy -c docker-compose.yml --plan 7d1c0a52b1e94f30 -m 'release 1.4.2' demo",
             "",
@@ -100,6 +102,12 @@ public final class DeployCommand implements Callable<Integer> {
             description = "Deploy even if no known node can run some tasks; those tasks stay pending")
     private boolean allowPending;
 
+    @Option(
+            names = "--push",
+            description =
+                    "Push built images to the registries that their names give, instead of sending them to the managers; implies --build")
+    private boolean push;
+
     @Mixin
     private final ReportOption report = new ReportOption();
 
@@ -116,6 +124,9 @@ public final class DeployCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         StackNames.check(stack);
         report.check();
+        if (push) {
+            input.enableBuilds();
+        }
         if (keep < 0) {
             throw CommandException.error("--keep must be a number of revisions, 1 or more");
         }
@@ -147,8 +158,22 @@ public final class DeployCommand implements Callable<Integer> {
     }
 
     private ExitCode deploy(Requests.Deploy question, ProgressPrinter printer) throws Exception {
-        try (var client = context.connect();
-                var lock = lock(client, printer)) {
+        try (var client = context.connect()) {
+            // Builds come before the lock, so that other deploys do not wait for them.
+            return deploy(client, withImages(client, question, printer), printer);
+        }
+    }
+
+    private Requests.Deploy withImages(ClusterClient client, Requests.Deploy question, ProgressPrinter printer)
+            throws Exception {
+        var delivery = push ? ProjectImages.Delivery.REGISTRY : ProjectImages.Delivery.CLUSTER;
+        try (var _ = interruption(printer, "interrupted: nothing was changed")) {
+            return input.withImages(context, client, question, delivery, wait.isSilent());
+        }
+    }
+
+    private ExitCode deploy(ClusterClient client, Requests.Deploy question, ProgressPrinter printer) throws Exception {
+        try (var lock = lock(client, printer)) {
             var deployed = deploy(client, question, lock, printer);
             tell(deployed);
             if (wait.detach) {

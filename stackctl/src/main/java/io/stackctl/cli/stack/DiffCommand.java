@@ -1,5 +1,6 @@
 package io.stackctl.cli.stack;
 
+import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClassPreloading;
 import io.stackctl.cli.client.ClusterException;
 import io.stackctl.cli.client.Requests;
@@ -74,7 +75,7 @@ public final class DiffCommand implements Callable<Integer> {
         var conduct = new Requests.DeploySettings("", Optional.empty(), 0);
         var question = input.question(context, stack, allowPending, "", conduct);
         try (var client = context.connect()) {
-            var preview = client.plan(question);
+            var preview = client.plan(input.withImages(context, client, question, ProjectImages.Delivery.NONE, false));
             var plan = preview.plan();
             var notes = Stream.concat(
                             input.nowHonoured().stream(),

@@ -38,6 +38,11 @@ public final class WaitOptions {
             description = "Suppress progress output")
     boolean quiet;
 
+    /** Whether stderr must carry no free text: progress is off, or is JSON. */
+    public boolean isSilent() {
+        return quiet || progress == ProgressChoice.QUIET || progress == ProgressChoice.JSON;
+    }
+
     /** Returns the timeout, or empty to wait indefinitely. */
     public Optional<Duration> limit() {
         return timeout.isZero() ? Optional.empty() : Optional.of(timeout);

@@ -1,0 +1,121 @@
+package io.stackctl.cli.build;
+
+import io.stackctl.compose.model.Build;
+import io.stackctl.compose.model.FileObject;
+import io.stackctl.compose.model.Located;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** Translates {@code build} into the options of {@code docker build}. Secret values go into variables, not options. */
+final class BuildArguments {
+    /** Other arguments stay options, because a variable such as PATH would affect the Docker CLI itself. */
+    private static final Pattern SENSITIVE = Pattern.compile(
+            "(?i)(?!(DOCKER|BUILDX|BUILDKIT|SSH|LD|DYLD)_)\\w*(AUTH|CREDENTIAL|KEY|PASS|SECRET|TOKEN)\\w*");
+
+    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/@:\\s]*:[^/@\\s]+@");
+
+    private final List<String> options = new ArrayList<>();
+    private final Map<String, String> variables = new HashMap<>();
+
+    /**
+     * Collects the options, which end with the context.
+     *
+     * @param secrets the file's top-level secrets
+     * @param imageOf gives the local name of the image that a service builds
+     */
+    BuildArguments(Build build, Map<String, FileObject> secrets, UnaryOperator<String> imageOf) {
+        var context = build.context().value();
+        if (build.inline().isPresent()) {
+            add("file", "-");
+        }
+        build.dockerfile()
+                .map(Located::value)
+                .ifPresent(file -> add(
+                        "file",
+                        Build.isRemote(context)
+                                ? file
+                                : Path.of(context).resolve(file).toString()));
+        build.target().ifPresent(target -> add("target", target));
+        build.arguments().forEach(this::argument);
+        build.secrets()
+                .forEach(use -> Optional.ofNullable(secrets.get(use.source().value()))
+                        .ifPresent(secret ->
+                                secret(use.target().orElse(use.source()).value(), secret)));
+        build.contexts()
+                .forEach((name, location) -> add(
+                        "build-context",
+                        name + "="
+                                + (location.startsWith(Build.SERVICE_CONTEXT)
+                                        ? "docker-image://"
+                                                + imageOf.apply(location.substring(Build.SERVICE_CONTEXT.length()))
+                                        : location)));
+        passOn(build.options());
+        options.add(context);
+    }
+
+    List<String> options() {
+        return List.copyOf(options);
+    }
+
+    /** The variables that the options refer to. */
+    Map<String, String> variables() {
+        return Map.copyOf(variables);
+    }
+
+    private void argument(String name, String value) {
+        boolean password = URL_WITH_PASSWORD.matcher(value).find()
+                && name.matches("(?i)(?!(DOCKER|BUILDX|BUILDKIT|LD|DYLD)_|PATH$|HOME$)\\w+");
+        if (password || SENSITIVE.matcher(name).matches()) {
+            variables.put(name, value);
+            add("build-arg", name);
+        } else {
+            add("build-arg", name + "=" + value);
+        }
+    }
+
+    private void secret(String id, FileObject secret) {
+        if (secret.file().isPresent()) {
+            add(
+                    "secret",
+                    field("id=" + id) + ",type=file,"
+                            + field("src=" + secret.file().get().value()));
+            return;
+        }
+        // The value may come from .env, which the Docker CLI does not read.
+        var variable = "STACKCTL_BUILD_SECRET_" + variables.size();
+        variables.put(variable, secret.content().map(Located::value).orElse(""));
+        add("secret", field("id=" + id) + ",type=env,env=" + variable);
+    }
+
+    /** The option's value is a line of CSV. */
+    private static String field(String text) {
+        return text.contains(",") || text.contains("\"") ? "\"" + text.replace("\"", "\"\"") + "\"" : text;
+    }
+
+    private void passOn(Build.Options given) {
+        given.labels().forEach((name, value) -> add("label", name + "=" + value));
+        given.network().ifPresent(network -> add("network", network));
+        given.extraHosts().forEach(host -> add("add-host", host));
+        given.ssh().forEach(agent -> add("ssh", agent));
+        given.cacheFrom().forEach(cache -> add("cache-from", cache));
+        given.cacheTo().forEach(cache -> add("cache-to", cache));
+        given.sharedMemory().ifPresent(size -> add("shm-size", size));
+        if (given.noCache()) {
+            options.add("--no-cache");
+        }
+        if (given.pull()) {
+            options.add("--pull");
+        }
+    }
+
+    /** One word, so that no value can be taken for an option. */
+    private void add(String option, String value) {
+        options.add("--" + option + "=" + value);
+    }
+}

@@ -1,0 +1,154 @@
+package io.stackctl.cli.build;
+
+import io.stackctl.cli.command.CommandException;
+import io.stackctl.cluster.Node;
+import io.stackctl.compose.model.Build;
+import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.compose.model.Located;
+import io.stackctl.compose.model.Service;
+import io.stackctl.schedule.Constraints;
+import io.stackctl.spec.Platform;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.spec.StackSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Decides which images are built, for which platforms and in which order. */
+final class BuildPlan {
+    private final ComposeFile file;
+    private final StackSpec stack;
+    private final List<Node> nodes;
+    private final Map<String, String> images = new HashMap<>();
+    private final Set<String> visited = new HashSet<>();
+    private final Map<String, BuildTarget> byImage = new LinkedHashMap<>();
+
+    private BuildPlan(ComposeFile file, StackSpec stack, List<Node> nodes) {
+        this.file = file;
+        this.stack = stack;
+        this.nodes = nodes;
+        stack.services()
+                .forEach(spec -> images.put(spec.name(), spec.container().image()));
+    }
+
+    /** Returns each image once, after those of the services that it depends on, which may be its base images. */
+    static List<BuildTarget> of(ComposeFile file, StackSpec stack, List<Node> nodes) throws CommandException {
+        var plan = new BuildPlan(file, stack, nodes);
+        for (var service : file.services().values()) {
+            plan.visit(service);
+        }
+        return List.copyOf(plan.byImage.values());
+    }
+
+    private void visit(Service service) throws CommandException {
+        if (service.build().isEmpty() || !visited.add(service.name())) {
+            return;
+        }
+        var build = service.build().get();
+        for (var name : prerequisites(service, build)) {
+            var other = file.services().get(name);
+            if (other != null) {
+                visit(other);
+            }
+        }
+        checkFiles(build);
+        var image = images.getOrDefault(stack.name() + "_" + service.name(), "");
+        var earlier = byImage.get(image);
+        if (earlier == null) {
+            byImage.put(image, new BuildTarget(service, build, image, platforms(service, build, image)));
+        } else if (!inputs(earlier.build()).equals(inputs(build))) {
+            throw CommandException.error(
+                    build.span() + ": services " + earlier.service().name() + " and " + service.name()
+                            + " build the image " + image + " in different ways; give each an image name of its own");
+        }
+    }
+
+    private static List<String> prerequisites(Service service, Build build) {
+        return Stream.concat(
+                        build.contexts().values().stream()
+                                .filter(context -> context.startsWith(Build.SERVICE_CONTEXT))
+                                .map(context -> context.substring(Build.SERVICE_CONTEXT.length())),
+                        service.dependsOn().stream()
+                                .map(dependency -> dependency.service().value()))
+                .toList();
+    }
+
+    private static List<Object> inputs(Build build) {
+        return List.of(
+                build.context().value(),
+                build.dockerfile().map(Located::value).orElse("Dockerfile"),
+                build.inline(),
+                build.arguments(),
+                build.target(),
+                build.contexts());
+    }
+
+    /** Fails before the first build, which may take minutes. */
+    private static void checkFiles(Build build) throws CommandException {
+        if (Build.isRemote(build.context().value())) {
+            return;
+        }
+        var context = Path.of(build.context().value());
+        if (!Files.isDirectory(context)) {
+            throw CommandException.error(build.context().span() + ": the build context " + context
+                    + " is not a directory; a relative context starts at the compose file");
+        }
+        var dockerfile = context.resolve(build.dockerfile().map(Located::value).orElse("Dockerfile"));
+        boolean lowercase = build.dockerfile().isEmpty() && Files.exists(context.resolve("dockerfile"));
+        if (build.inline().isEmpty() && !lowercase && !Files.exists(dockerfile)) {
+            throw CommandException.error(build.dockerfile().map(Located::span).orElse(build.span()) + ": " + dockerfile
+                    + " does not exist; set `dockerfile` to its path within the context");
+        }
+    }
+
+    /** Nodes that are down or drained count too, so that maintenance does not change the image. */
+    private List<String> platforms(Service service, Build build, String image) throws CommandException {
+        var named = service.access().platform().map(Located::value).filter(platform -> platform.contains("/"));
+        if (named.isPresent()) {
+            return List.of(named.get());
+        }
+        var ofNodes = new TreeSet<String>();
+        stack.services().stream()
+                .filter(spec -> spec.container().image().equals(image))
+                .map(ServiceSpec::placement)
+                .flatMap(placement -> nodes.stream().filter(Constraints.allowed(placement)))
+                .map(node -> node.description().platform())
+                .filter(platform ->
+                        !platform.os().isEmpty() && !platform.architecture().isEmpty())
+                .forEach(platform -> ofNodes.add(name(platform)));
+        if (build.platforms().isEmpty()) {
+            return List.copyOf(ofNodes);
+        }
+        var usable = build.platforms().stream()
+                .filter(listed -> ofNodes.stream()
+                        .anyMatch(
+                                node -> (listed + "/").startsWith(node + "/") || (node + "/").startsWith(listed + "/")))
+                .distinct()
+                .toList();
+        if (usable.isEmpty() && !ofNodes.isEmpty()) {
+            throw CommandException.error(build.span() + ": `platforms` of service " + service.name()
+                    + " lists none of its nodes' platforms; add " + String.join(" or ", ofNodes));
+        }
+        return usable;
+    }
+
+    /** Nodes report the kernel's name of their architecture. */
+    private static String name(Platform platform) {
+        return platform.os() + "/"
+                + switch (platform.architecture()) {
+                    case "x86_64" -> "amd64";
+                    case "aarch64" -> "arm64";
+                    case "armv6l" -> "arm/v6";
+                    case "armv7l", "armv8l" -> "arm/v7";
+                    case "i386", "i686" -> "386";
+                    default -> platform.architecture();
+                };
+    }
+}

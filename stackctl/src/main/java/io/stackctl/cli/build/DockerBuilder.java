@@ -1,0 +1,214 @@
+package io.stackctl.cli.build;
+
+import io.stackctl.cli.command.CommandContext;
+import io.stackctl.cli.command.CommandException;
+import io.stackctl.cli.image.LocalEngine;
+import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.compose.model.ImageReference;
+import io.stackctl.compose.model.Service;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Builds and pushes images with {@code docker buildx}, or with {@code docker build} if that plugin is missing. */
+final class DockerBuilder {
+    private static final Pattern PUSHED = Pattern.compile("digest: (sha256:[0-9a-f]{64})");
+    private static final Pattern TERMINAL_CODES = Pattern.compile("\\e\\[[0-9;]*[A-Za-z]|\\r");
+    private static final int CHUNK_CHARACTERS = 8 << 10;
+
+    /** How much of the end of docker's output is kept, for the digest and for errors in quiet mode. */
+    private static final int TAIL_CHARACTERS = 4 << 10;
+
+    private final CommandContext context;
+    private final ComposeFile file;
+    private final List<BuildTarget> targets;
+    private final boolean quiet;
+    private final LocalEngine engine;
+    private final boolean buildx;
+
+    DockerBuilder(CommandContext context, ComposeFile file, List<BuildTarget> targets, boolean quiet)
+            throws InterruptedException {
+        this.context = context;
+        this.file = file;
+        this.targets = targets;
+        this.quiet = quiet;
+        this.engine = new LocalEngine(context.environment());
+        this.buildx = hasBuildx(engine);
+    }
+
+    private static boolean hasBuildx(LocalEngine engine) throws InterruptedException {
+        try {
+            engine.run(List.of("buildx", "version"), InputStream::readAllBytes);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Builds the image into the user's engine, under {@link BuildTarget#localNames}. */
+    void load(BuildTarget target) throws CommandException, InterruptedException {
+        for (var platform : target.platforms().isEmpty() ? List.of("") : target.platforms()) {
+            var options = new ArrayList<>(buildx ? List.of("--load") : List.<String>of());
+            options.add("--tag=" + target.localName(platform));
+            if (target.platforms().size() <= 1) {
+                target.build().tags().forEach(tag -> options.add("--tag=" + tag));
+            }
+            build(target, platform, options);
+        }
+    }
+
+    /** Builds the image, pushes it to the registry that its name gives, and returns its digest there. */
+    String push(BuildTarget target) throws CommandException, InterruptedException {
+        if (target.platforms().size() > 1) {
+            return pushIndex(target);
+        }
+        load(target);
+        for (var tag : target.build().tags()) {
+            run(target, "push", List.of("push", "--", tag), Map.of(), "");
+        }
+        return PUSHED.matcher(run(target, "push", List.of("push", target.image()), Map.of(), ""))
+                .results()
+                .reduce((_, last) -> last)
+                .orElseThrow(() -> failure(target, "push", "docker did not report a digest"))
+                .group(1);
+    }
+
+    private String pushIndex(BuildTarget target) throws CommandException, InterruptedException {
+        if (!buildx) {
+            throw failure(
+                    target,
+                    "push",
+                    "an image for " + String.join(" and ", target.platforms())
+                            + " needs docker buildx; install it, or deploy without --push");
+        }
+        try {
+            var metadata = Files.createTempDirectory("stackctl-build").resolve("metadata.json");
+            try {
+                var options =
+                        new ArrayList<>(List.of("--push", "--metadata-file=" + metadata, "--tag=" + target.image()));
+                target.build().tags().forEach(tag -> options.add("--tag=" + tag));
+                build(target, String.join(",", target.platforms()), options);
+                var digest = JsonMapper.shared()
+                        .readTree(metadata)
+                        .path("containerimage.digest")
+                        .asString("");
+                if (digest.isEmpty()) {
+                    throw failure(target, "push", "docker did not report a digest");
+                }
+                return digest;
+            } finally {
+                Files.deleteIfExists(metadata);
+                Files.deleteIfExists(metadata.resolveSibling(".").normalize());
+            }
+        } catch (IOException | JacksonException problem) {
+            throw failure(target, "push", "cannot read the result of the build: " + problem.getMessage());
+        }
+    }
+
+    private void build(BuildTarget target, String platform, List<String> output)
+            throws CommandException, InterruptedException {
+        var build = target.build();
+        var given = new BuildArguments(build, file.secrets(), service -> localName(service, platform));
+        var arguments = new ArrayList<>(buildx ? List.of("buildx", "build", "--progress=plain") : List.of("build"));
+        if (!platform.isEmpty()) {
+            arguments.add("--platform=" + platform);
+        }
+        arguments.addAll(output);
+        arguments.addAll(given.options());
+        var variables = new HashMap<>(given.variables());
+        // Attestations hold the time of the build, and would make every build a new image. Older plugins lack the
+        // option.
+        variables.put("BUILDX_NO_DEFAULT_ATTESTATIONS", "1");
+        if (!buildx && (!build.secrets().isEmpty() || !build.options().ssh().isEmpty())) {
+            variables.put("DOCKER_BUILDKIT", "1");
+        }
+        if (!quiet) {
+            context.tell("Building " + target.image() + (platform.isEmpty() ? "" : " for " + platform));
+        }
+        run(target, "build", arguments, variables, build.inline().orElse(""));
+    }
+
+    private String localName(String service, String platform) {
+        var image = Optional.ofNullable(file.services().get(service))
+                .flatMap(Service::image)
+                .flatMap(name -> ImageReference.parse(name.value()))
+                .map(ImageReference::withTag);
+        return targets.stream()
+                .filter(target -> target.service().name().equals(service) || image.equals(Optional.of(target.image())))
+                .map(target -> target.localName(platform))
+                .findFirst()
+                .orElse(service);
+    }
+
+    /** Copies docker's output to stderr, and returns its end. There is no time limit, because builds have none. */
+    private String run(
+            BuildTarget target, String verb, List<String> arguments, Map<String, String> variables, String input)
+            throws CommandException, InterruptedException {
+        var command = new ArrayList<>(List.of(engine.program()));
+        command.addAll(arguments);
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().putAll(context.environment());
+        builder.environment().putAll(variables);
+        Process process;
+        try {
+            process = builder.start();
+        } catch (IOException _) {
+            throw failure(target, verb, "cannot run docker; install the Docker CLI on this host");
+        }
+        try {
+            Thread.ofVirtual().name("dockerfile").start(() -> feed(process, input));
+            var tail = forward(process.getInputStream());
+            int code = process.waitFor();
+            if (code != 0) {
+                throw failure(target, verb, "docker exited with code " + code + (quiet ? "\n" + tail.strip() : ""));
+            }
+            return tail;
+        } catch (IOException problem) {
+            throw failure(target, verb, "cannot read the output of docker: " + problem.getMessage());
+        } finally {
+            process.destroy();
+        }
+    }
+
+    private static void feed(Process process, String input) {
+        try (var stream = process.getOutputStream()) {
+            stream.write(input.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException _) {
+            // Docker exited early, and its exit code tells why.
+        }
+    }
+
+    private String forward(InputStream output) throws IOException {
+        var tail = new StringBuilder();
+        var reader = new InputStreamReader(output, StandardCharsets.UTF_8);
+        var chunk = new char[CHUNK_CHARACTERS];
+        for (int count = reader.read(chunk); count >= 0; count = reader.read(chunk)) {
+            tail.append(chunk, 0, count).delete(0, Math.max(0, tail.length() - TAIL_CHARACTERS));
+            if (!quiet) {
+                // The legacy builder colors its output and redraws lines, which the terminal's stream would escape.
+                context.terminal()
+                        .err()
+                        .print(TERMINAL_CODES
+                                .matcher(new String(chunk, 0, count))
+                                .replaceAll(""));
+                context.terminal().err().flush();
+            }
+        }
+        return tail.toString();
+    }
+
+    private static CommandException failure(BuildTarget target, String verb, String reason) {
+        return CommandException.error(target.build().span() + ": cannot " + verb + " the image of service "
+                + target.service().name() + ": " + reason);
+    }
+}

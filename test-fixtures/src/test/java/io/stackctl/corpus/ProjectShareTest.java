@@ -1,0 +1,187 @@
+package io.stackctl.corpus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.stackctl.cli.binds.ProjectBinds;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.compose.ComposeLoader;
+import io.stackctl.compose.EnvironmentFiles;
+import io.stackctl.compose.Reading;
+import io.stackctl.compose.model.ComposeFile;
+import io.stackctl.convert.StackConverter;
+import io.stackctl.diagnostic.Diagnostics;
+import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.plan.Contents;
+import io.stackctl.plan.DeployOptions;
+import io.stackctl.plan.PlanContext;
+import io.stackctl.plan.Planned;
+import io.stackctl.plan.Refusal;
+import io.stackctl.plan.StackPlanner;
+import io.stackctl.spec.StackSpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Measures the share of the corpus's public files that {@code --project} takes through loading, its binds and planning.
+ * The corpus has no images and few of the projects' other files, so nothing is built or run, and missing files are
+ * stubs. With {@code -Dcompose=PATH}, only files count that this Docker Compose accepts.
+ */
+@Tag("corpus")
+class ProjectShareTest {
+    private static final Path CORPUS = Path.of("..", "..", "shared", "corpus");
+
+    /** Below the measured shares, so that only the loss of a whole kind of file fails the test. */
+    private static final double LEAST_OF_ALL = 0.6;
+
+    private static final double LEAST_OF_VALID = 0.9;
+
+    @TempDir
+    Path root;
+
+    @Test
+    void mostPublicFilesDeployAsProjects() throws Exception {
+        assumeTrue(Files.isDirectory(CORPUS), "the corpus is not present");
+        var compose = System.getProperty("compose", "");
+        // Where a case has variables, its later run sets them.
+        var cases = new TreeMap<String, CorpusCase>();
+        CorpusReader.read(CORPUS).stream()
+                .filter(one -> one.id().matches("\\d{4}(\\+env)?"))
+                .forEach(one -> cases.put(one.id().substring(0, 4), one));
+        var refused = new TreeMap<String, List<String>>();
+        int counted = 0;
+        for (var entry : cases.entrySet()) {
+            var source = CORPUS.resolve("cases").resolve(entry.getKey());
+            if (compose.isEmpty() || isValid(compose, source, entry.getValue())) {
+                counted++;
+                var directory =
+                        Files.createDirectories(root.resolve(entry.getKey()).resolve("p1/p2/p3"));
+                refusal(entry.getValue(), source, directory)
+                        .ifPresent(reason -> refused.computeIfAbsent(reason, _ -> new ArrayList<>())
+                                .add(entry.getKey()));
+            }
+        }
+        int accepted = counted - refused.values().stream().mapToInt(List::size).sum();
+        System.out.printf(
+                "corpus, --project: %d of %d accepted (%.1f%%)%n", accepted, counted, 100.0 * accepted / counted);
+        refused.forEach((reason, ids) -> System.out.printf("%5d  %s: %s%n", ids.size(), reason, String.join(" ", ids)));
+        assertThat((double) accepted / counted)
+                .isGreaterThanOrEqualTo(compose.isEmpty() ? LEAST_OF_ALL : LEAST_OF_VALID);
+    }
+
+    private static boolean isValid(String compose, Path source, CorpusCase one)
+            throws IOException, InterruptedException {
+        var command = new ArrayList<>(List.of(compose));
+        one.names().forEach(name -> command.addAll(List.of("-f", name)));
+        command.addAll(List.of("config", "--quiet"));
+        var builder = new ProcessBuilder(command)
+                .directory(source.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().clear();
+        one.environment()
+                .variables()
+                .forEach((name, variable) -> builder.environment().put(name, variable.value()));
+        return builder.start().waitFor() == 0;
+    }
+
+    private Optional<String> refusal(CorpusCase one, Path source, Path directory) throws IOException {
+        var files = new Stubbed(source, directory);
+        var environment = EnvironmentFiles.read(one.names(), List.of(), one.environment(), files)
+                .environment();
+        var loaded = ComposeLoader.load(one.names(), environment, files, Reading.PROJECT);
+        if (loaded.file().isEmpty()) {
+            return first(loaded.diagnostics());
+        }
+        var converted = StackConverter.convert("stk", loaded.file().get(), files, Reading.PROJECT);
+        if (converted.stack().isEmpty()) {
+            return first(converted.diagnostics());
+        }
+        stubBinds(loaded.file().get(), directory);
+        var binds = ProjectBinds.resolve(loaded.file().get(), converted.stack().get(), directory);
+        return binds.stack().isEmpty()
+                ? first(binds.diagnostics())
+                : planned(binds.stack().get());
+    }
+
+    /** A read-only source, or one that is named like a file, would be in the project's repository. */
+    private void stubBinds(ComposeFile file, Path directory) throws IOException {
+        var mounts = file.services().values().stream()
+                .flatMap(service -> service.mounts().stream())
+                .filter(mount ->
+                        mount.type().value().equals("bind") && mount.source().isPresent())
+                .sorted(Comparator.comparing(
+                        mount -> -mount.source().orElseThrow().value().length()))
+                .toList();
+        for (var mount : mounts) {
+            var path = Path.of(mount.source().orElseThrow().value()).normalize();
+            if (path.startsWith(directory.resolve("../../..").normalize()) && !Files.exists(path)) {
+                boolean named = path.getFileName().toString().matches(".*\\.(?!d$)\\w+|\\w+file");
+                if (named || mount.readOnly()) {
+                    var stub = named ? path : path.resolve("stub");
+                    Files.createDirectories(stub.getParent());
+                    Files.writeString(stub, "stub\n");
+                }
+            }
+        }
+    }
+
+    /** External objects and node labels are the cluster's business, as they are the host's with Compose. */
+    private static Optional<String> planned(StackSpec stack) {
+        var state = ClusterState.EMPTY;
+        for (var name : List.of("one", "two", "three")) {
+            state = state.with(new Change.PutNode(NodeBuilder.node(name, 64L << 30, Instant.EPOCH)));
+        }
+        var ids = new AtomicInteger();
+        var context = new PlanContext(Instant.EPOCH, () -> "id" + ids.incrementAndGet(), "", "", Optional.empty());
+        return StackPlanner.plan(state, stack, new DeployOptions(false, true), new Contents(new TreeMap<>()), context)
+                        instanceof Planned.Refused(var reasons)
+                ? reasons.stream()
+                        .filter(reason -> !(reason instanceof Refusal.ExternalMissing
+                                || reason instanceof Refusal.ContentMissing))
+                        .map(reason -> "plan: " + reason.getClass().getSimpleName())
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    private static Optional<String> first(Diagnostics diagnostics) {
+        var error = diagnostics.errors().getFirst();
+        return Optional.of(error.code().slug() + " (" + error.message().replaceAll("`[^`]*`", "X") + ")");
+    }
+
+    /** The files of a case, shown in another directory. A missing file has one comment line. */
+    private record Stubbed(Path source, Path directory) implements io.stackctl.compose.Files {
+        @Override
+        public String workingDirectory() {
+            return directory.toString();
+        }
+
+        @Override
+        public Content read(String path) {
+            var file = source.resolve(directory.relativize(Path.of(path))).normalize();
+            try {
+                if (file.startsWith(source.normalize()) && Files.isRegularFile(file)) {
+                    return new Content.Found(Files.readAllBytes(file));
+                }
+            } catch (IOException failure) {
+                return new Content.Failed(failure.toString());
+            }
+            return Path.of(path).equals(directory)
+                    ? new Content.Failed("is a directory")
+                    : new Content.Found("# stub\n".getBytes(StandardCharsets.UTF_8));
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.fixtures.engine.EngineOptions;
+import io.stackctl.fixtures.engine.TestEngine;
+import io.stackctl.fixtures.engine.TestImages;
+import io.stackctl.fixtures.engine.TestRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Projects with builds and hooks, on a real engine and with the host's Docker CLI. */
+@Tag("clients")
+class ProjectBuildTest {
+    private static final String QUICK = "stop_grace_period: 2s, deploy: {update_config: {monitor: 1s}}";
+
+    @TempDir
+    static Path root;
+
+    private static TestEngine engine;
+    private static Installation node;
+    private static Path dockerConfig;
+
+    @BeforeAll
+    static void start() throws IOException {
+        engine = TestEngine.start(EngineOptions.withLiveRestore());
+        node = Installation.founded(root, engine.host());
+        dockerConfig = Files.createDirectories(root.resolve("docker"));
+        // -Dbuildx=PATH runs the builds with that plugin, where the host's CLI lacks it.
+        var buildx = System.getProperty("buildx", "");
+        if (!buildx.isEmpty()) {
+            Files.createSymbolicLink(
+                    Files.createDirectories(dockerConfig.resolve("cli-plugins")).resolve("docker-buildx"),
+                    Path.of(buildx));
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        try {
+            node.close();
+        } finally {
+            engine.close();
+        }
+    }
+
+    @Test
+    void aProjectIsBuiltRunsItsHooksAndIsNotRestartedByTheSameBuild() throws IOException {
+        var file = project("shop", """
+                services:
+                  app:
+                    build: {context: ., target: wanted, args: {GREETING: hello, API_TOKEN: hidden}}
+                    container_name: front
+                    volumes: [/scratch, "log:/log"]
+                    pre_start:
+                      - command: sh -c 'cp /greeting /scratch/copy && nslookup -type=a app >/dev/null'
+                    post_start: [{command: sh -c 'echo started >> /log/events'}]
+                    pre_stop: [{command: sh -c 'echo stopping >> /log/events'}]
+                    depends_on: {once: {condition: service_completed_successfully}}
+                    <<: {%1$s}
+                  once: {image: %2$s, command: "true", %1$s}
+                volumes: {log: {}}
+                """.formatted(QUICK, TestImages.BOX));
+        good("deploy", "--project", "-c", file, "shop");
+        assertThat(exec("shop_app", "cat /scratch/copy /log/events; nslookup -type=a front"))
+                .contains("hello hidden\nstarted\n", "Name:");
+        var tasks = node.ask("ps", "-q", "shop").output();
+
+        good("diff", "--exit-code", "--project", "-c", file, "shop");
+        assertThat(good("deploy", "--project", "-c", file, "shop").errors()).contains("sent 0 of");
+        assertThat(node.ask("ps", "-q", "shop").output()).isEqualTo(tasks);
+
+        good("service", "update", "--force", "shop_app");
+        assertThat(exec("shop_app", "cat /log/events")).isEqualTo("started\nstopping\nstarted\n");
+    }
+
+    @Test
+    void pushUsesTheRegistryThatTheImageNames() throws IOException {
+        try (var registry = TestRegistry.start(Files.createDirectories(root.resolve("registry")), "user", "password")) {
+            registry.logIn(dockerConfig);
+            var image = registry.host() + "/pushed:1";
+            var file = project(
+                    "pushed", "services:\n  app: {image: '%s', build: {target: wanted}, %s}\n".formatted(image, QUICK));
+            good("deploy", "--push", "--with-registry-auth", "-c", file, "pushed");
+            assertThat(node.ask("service", "inspect", "-f", "{{.Spec.TaskTemplate.ContainerSpec.Image}}", "pushed_app")
+                            .output())
+                    .startsWith(image + "@sha256:");
+        }
+    }
+
+    @Test
+    void aFailedBuildAndAMissingBindSourceChangeNothing() throws IOException {
+        var broken = run("deploy", "--project", "-c", project("broken", "services:\n  app: {build: .}\n"), "broken");
+        assertThat(broken.code()).as(broken.all()).isEqualTo(1);
+        assertThat(broken.errors()).contains("compose.yml:2:9: cannot build the image of service app");
+
+        var file = project(
+                "bound", "services:\n  app: {image: %s, volumes: ['./absent:/data']}\n".formatted(TestImages.IDLE));
+        for (var command : List.of("diff", "deploy")) {
+            var refused = node.ask(command, "--resolve-image", "never", "-c", file, "bound");
+            assertThat(refused.code()).as(refused.all()).isEqualTo(6);
+            assertThat(refused.errors()).contains("warning[local-bind]", "absent does not exist on");
+        }
+        assertThat(node.ask("diff", "--allow-pending", "--resolve-image", "never", "-c", file, "bound")
+                        .code())
+                .isZero();
+        assertThat(node.ask("ls", "--format", "{{.Name}}").output()).doesNotContain("broken", "bound");
+    }
+
+    private static String project(String name, String compose) throws IOException {
+        var directory = Files.createDirectories(root.resolve(name));
+        Files.writeString(directory.resolve("Dockerfile"), """
+                FROM %s AS wanted
+                ARG GREETING
+                ARG API_TOKEN
+                RUN echo "$GREETING $API_TOKEN" > /greeting
+                FROM wanted
+                RUN false
+                """.formatted(TestImages.IDLE));
+        return Files.writeString(directory.resolve("compose.yml"), compose).toString();
+    }
+
+    private static String exec(String service, String script) {
+        var ran = node.ask("exec", service, "--", "sh", "-c", script);
+        assertThat(ran.code()).as(ran.all()).isZero();
+        return ran.output();
+    }
+
+    private static Installation.Ended good(String... arguments) {
+        var ran = run(arguments);
+        assertThat(ran.code()).as(ran.all()).isZero();
+        return ran;
+    }
+
+    private static Installation.Ended run(String... arguments) {
+        return node.runWith(Map.of("DOCKER_HOST", engine.host(), "DOCKER_CONFIG", dockerConfig.toString()), arguments);
+    }
+}
