@@ -123,7 +123,7 @@ class ProjectShareTest {
                 .flatMap(service -> service.mounts().stream())
                 .filter(mount ->
                         mount.type().value().equals("bind") && mount.source().isPresent())
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                         mount -> -mount.source().orElseThrow().value().length()))
                 .toList();
         for (var mount : mounts) {
