@@ -3,8 +3,8 @@ package io.stackctl.schedule;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
-import io.stackctl.cluster.Vxlan;
 import io.stackctl.cluster.StoredImage;
+import io.stackctl.cluster.Vxlan;
 import io.stackctl.spec.ContainerSpec;
 import io.stackctl.spec.LogDriver;
 import io.stackctl.spec.MountSpec;
@@ -97,8 +97,11 @@ public record Demand(
     }
 
     private static int format(ContainerSpec container) {
-        boolean plain = container.command().hooks().isEmpty() && container.access().deviceRequests().isEmpty();
-        return Math.max(plain ? 0 : HOOKS_FORMAT, container.image().startsWith(StoredReference.PREFIX) ? StoredImage.FORMAT : 0);
+        boolean plain = container.command().hooks().isEmpty()
+                && container.access().deviceRequests().isEmpty();
+        return Math.max(
+                plain ? 0 : HOOKS_FORMAT,
+                container.image().startsWith(StoredReference.PREFIX) ? StoredImage.FORMAT : 0);
     }
 
     private static List<String> plugins(ServiceSpec spec, List<NetworkSpec> networks) {

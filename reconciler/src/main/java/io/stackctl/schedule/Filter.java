@@ -1,6 +1,5 @@
 package io.stackctl.schedule;
 
-import io.stackctl.cluster.StoredImage;
 import java.util.ArrayList;
 
 /**

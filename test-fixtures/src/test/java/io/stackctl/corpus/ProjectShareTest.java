@@ -13,6 +13,7 @@ import io.stackctl.compose.model.ComposeFile;
 import io.stackctl.convert.StackConverter;
 import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.node.store.LogFormat;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
 import io.stackctl.plan.PlanContext;
@@ -45,7 +46,7 @@ class ProjectShareTest {
     private static final Path CORPUS = Path.of("..", "..", "shared", "corpus");
 
     /** Below the measured shares, so that only the loss of a whole kind of file fails the test. */
-    private static final double LEAST_OF_ALL = 0.6;
+    private static final double LEAST_OF_ALL = 0.8;
 
     private static final double LEAST_OF_VALID = 0.9;
 
@@ -141,7 +142,8 @@ class ProjectShareTest {
 
     /** External objects and node labels are the cluster's business, as they are the host's with Compose. */
     private static Optional<String> planned(StackSpec stack) {
-        var state = ClusterState.EMPTY;
+        var state = ClusterState.EMPTY.with(
+                new Change.PutSettings(ClusterState.EMPTY.settings().withFormat(LogFormat.HIGHEST)));
         for (var name : List.of("one", "two", "three")) {
             state = state.with(new Change.PutNode(NodeBuilder.node(name, 64L << 30, Instant.EPOCH)));
         }
