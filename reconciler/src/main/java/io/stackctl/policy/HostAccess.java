@@ -59,6 +59,13 @@ final class HostAccess {
         return access.found;
     }
 
+    /** Checks a mount as if the volume had been created with {@code driver}. */
+    static List<Violation> of(String service, MountSpec.Volume volume, MountSpec.Driver driver) {
+        var access = new HostAccess(service);
+        access.check(volume, driver);
+        return access.found;
+    }
+
     static List<Violation> of(NetworkSpec spec) {
         var found = new ArrayList<Violation>();
         if (!NETWORK_DRIVERS.contains(spec.driver())) {
@@ -142,7 +149,8 @@ final class HostAccess {
         var device = driver.options().getOrDefault("device", "");
         if (options.contains(PLACEHOLDER)
                 || Arrays.stream(options.split(",", -1)).map(String::strip).anyMatch(BINDING::contains)) {
-            hostPath(volume, device);
+            // The engine keeps the options with the volume's name, and a later mount of that name can be writable.
+            add("volumes", volume.target(), Kind.BIND, device);
         } else if (!FILE_SYSTEMS.contains(type) && !(type.isEmpty() && device.isEmpty())) {
             add("volumes", volume.target(), Kind.VOLUME_TYPE, type.isEmpty() ? "none" : type);
         }

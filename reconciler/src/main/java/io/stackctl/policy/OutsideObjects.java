@@ -1,6 +1,7 @@
 package io.stackctl.policy;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.policy.Permission.Kind;
@@ -14,6 +15,7 @@ import io.stackctl.spec.StoredReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -80,7 +82,22 @@ final class OutsideObjects {
             volume.name()
                     .filter(name -> !ownership.ownsVolume(name))
                     .ifPresent(name -> add("volumes", volume.target(), Kind.VOLUME, name));
+            volume.name().filter(ownership::ownsVolume).stream()
+                    .flatMap(this::declaredDrivers)
+                    .forEach(driver -> found.addAll(HostAccess.of(spec.name(), volume, driver)));
         }
+    }
+
+    /** An existing volume keeps the options of the mount that created it, whatever a later mount says. */
+    private Stream<MountSpec.Driver> declaredDrivers(String name) {
+        return state.specs()
+                .values()
+                .flatMap(other -> other.container().mounts().stream())
+                .flatMap(mount -> mount instanceof MountSpec.Volume volume
+                                && volume.name().equals(Optional.of(name))
+                        ? Stream.of(volume.maker())
+                        : Stream.empty())
+                .distinct();
     }
 
     private void secret(FileReference file) {
@@ -105,7 +122,8 @@ final class OutsideObjects {
     private boolean mayUseUploaded(String reference) {
         var owners = state.images()
                 .values()
-                .filter(image -> image.reference().equals(reference))
+                .filter(image ->
+                        StoredReference.inEngine(image.reference()).equals(StoredReference.inEngine(reference)))
                 .map(StoredImage::stack)
                 .toList();
         return StoredReference.parse(reference).isPresent()
@@ -126,7 +144,16 @@ final class OutsideObjects {
 
     /** A one-off service receives the registry credentials of the service that it names as its source. */
     private void source(String name) {
-        if (state.services().values().anyMatch(service -> service.name().equals(name) && !ownership.owns(service))) {
+        boolean awaited = state.stacks()
+                .values()
+                .filter(stack -> !ownership.permitted().test(stack.name()))
+                .flatMap(stack -> stack.current().filter(StackRevision::waits).stream())
+                .flatMap(revision -> revision.services().values().stream())
+                .anyMatch(key -> state.spec(key).name().equals(name));
+        if (awaited
+                || state.services()
+                        .values()
+                        .anyMatch(service -> service.name().equals(name) && !ownership.owns(service))) {
             add("deploy", RunOnce.SOURCE_LABEL, Kind.SERVICE, name);
         }
     }

@@ -3,9 +3,11 @@ package io.stackctl.policy;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Grant;
+import io.stackctl.cluster.Network;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
+import io.stackctl.spec.NetworkSpec;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,7 @@ public final class SpecPolicy {
                             .filter(old -> old.spec().equals(network.spec()))
                             .isEmpty()) {
                         found.addAll(HostAccess.of(network.spec()));
+                        found.addAll(asIngress(network));
                     }
                 }
                 default -> {}
@@ -95,6 +98,14 @@ public final class SpecPolicy {
                         .withForceUpdate(running.forceUpdate())
                         .equals(running))
                 .isPresent();
+    }
+
+    /** Other stacks' services are attached to the ingress network by its name. */
+    private static List<Violation> asIngress(Network network) {
+        return network.stack().isPresent() && network.name().equals(NetworkSpec.INGRESS)
+                ? List.of(new Violation(
+                        "networks", network.name(), "", "", new Permission(Permission.Kind.NETWORK, network.name())))
+                : List.of();
     }
 
     private static List<Violation> violations(Ownership ownership, ServiceSpec spec) {

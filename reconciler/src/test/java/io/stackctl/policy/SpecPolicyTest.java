@@ -114,6 +114,31 @@ class SpecPolicyTest {
     }
 
     @Test
+    void aVolumeThatBindsAHostPathNeedsThePermissionUnderItsBareNameToo() {
+        var bound = PolicyExamples.volume("shop_etc", "local", "o", "bind", "device", "/etc");
+        var admins = Records.with(Records.with(WEB, "name", "shop_agent"), "container.mounts", List.of(bound));
+
+        assertThat(needs(STATE.with(put("shop", admins)), mounting(PolicyExamples.volume("shop_etc", ""))))
+                .containsExactly("bind=/etc");
+        assertThat(needs(STATE, mounting(Records.with(bound, "readOnly", true)), "bind=/etc:ro"))
+                .containsExactly("bind=/etc");
+    }
+
+    @Test
+    void aStackCannotOwnTheIngressNetwork() {
+        assertThat(needs(STATE, List.of(new Change.PutNetwork(PolicyExamples.network("shop", "ingress")))))
+                .containsExactly("network=ingress");
+    }
+
+    @Test
+    void anotherTagDoesNotHideWhoUploadedAnImage() {
+        var image = "stackctl.internal/ledger:other@sha256:" + "0".repeat(64);
+
+        assertThat(needs(STATE, put("shop", Records.with(WEB, "container.image", image))))
+                .containsExactly("image=" + image);
+    }
+
+    @Test
     void anAdminsServiceCanBeScaledAndRestartedButNotChanged() {
         var state = STATE.with(put("shop", PRIVILEGED));
 

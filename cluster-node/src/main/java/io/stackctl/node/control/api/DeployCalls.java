@@ -1,6 +1,8 @@
 package io.stackctl.node.control.api;
 
 import io.grpc.StatusException;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Grant;
 import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
@@ -8,7 +10,11 @@ import io.stackctl.node.control.loop.QuarantineRetry;
 import io.stackctl.node.control.probe.BindCheck;
 import io.stackctl.node.control.probe.PortCheck;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.Planned;
+import io.stackctl.policy.Permission;
+import io.stackctl.policy.SpecPolicy;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.SpecCodec;
@@ -75,6 +81,17 @@ final class DeployCalls {
                 !message.getRequestId().isEmpty() && state.requests().contains(new RequestId(message.getRequestId()));
         return message.getAllowPending() || retry
                 ? BindCheck.Findings.NONE
-                : ports.binds().check(stack.services(), state);
+                : ports.binds().check(mayProbe(stack, state), state);
+    }
+
+    /** The result tells whether a host path exists, so it is limited to the paths that the caller may bind. */
+    private static List<ServiceSpec> mayProbe(StackSpec stack, ClusterState state) {
+        var grant = Principal.current().grant();
+        var policy = new SpecPolicy(grant);
+        return stack.services().stream()
+                .filter(service -> grant.role() == Grant.Role.ADMIN
+                        || policy.check(state, service).stream()
+                                .noneMatch(violation -> violation.needs().kind() == Permission.Kind.BIND))
+                .toList();
     }
 }

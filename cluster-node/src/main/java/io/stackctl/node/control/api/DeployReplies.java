@@ -8,6 +8,7 @@ import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.PlanRefusals;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.control.rpc.Replies;
+import io.stackctl.node.trust.AuditLog;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.plan.PlanStep;
@@ -63,6 +64,10 @@ final class DeployReplies {
         var refusal = PolicyRefusals.ofChanges(
                 Principal.current().grant(), now, accepted(plan).changes());
         if (refusal.isPresent()) {
+            AuditLog.refused(
+                    Principal.current().name(),
+                    "plan " + message.getStack().getName(),
+                    refusal.get().sentence());
             throw Replies.refused(refusal.get());
         }
         return message.getTakesWarnings()

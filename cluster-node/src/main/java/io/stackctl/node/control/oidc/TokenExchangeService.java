@@ -1,5 +1,6 @@
 package io.stackctl.node.control.oidc;
 
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
@@ -17,6 +18,7 @@ import io.stackctl.node.control.request.DerivedId;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.node.trust.JoinToken;
+import io.stackctl.node.trust.Principal;
 import io.stackctl.wire.TrustCodec;
 import io.stackctl.wire.proto.ExchangeTokenRequest;
 import io.stackctl.wire.proto.IssueClientCertificateReply;
@@ -78,17 +80,17 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
         });
     }
 
-    /** Does not use the forwarding interceptor, which trusts headers that an anonymous caller could set. A node's call is never forwarded again. */
+    /** Does not use the forwarding interceptor, which trusts headers that an anonymous caller could set.  */
     private IssueClientCertificateReply forward(ExchangeTokenRequest request)
             throws StatusException, InterruptedException {
-        if (Caller.current() instanceof Caller.Member) {
+        if (request.getForwarded()) {
             throw Replies.noLeader();
         }
         var channel = leader.await().orElseThrow(Replies::noLeader);
         try {
             return TokenExchangeGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(OidcLimits.FORWARD.toMillis(), TimeUnit.MILLISECONDS)
-                    .exchangeToken(request);
+                    .exchangeToken(request.toBuilder().setForwarded(true).build());
         } catch (StatusRuntimeException failure) {
             throw failure.getStatus().asException();
         }
@@ -119,8 +121,15 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
                 rule.name(),
                 client.id(),
                 Collections.max(List.of(token.usableUntil(), client.expires())));
-        Replies.await(
-                loop.ask(new FederationRequests.Exchange(new RequestId(id), rule, token.usableUntil(), used, client)));
+        var exchange = new FederationRequests.Exchange(new RequestId(id), rule, token.usableUntil(), used, client);
+        // The audit log omits requests without a name.
+        var named = Principal.named(Context.current(), "oidc:" + client.name());
+        var previous = named.attach();
+        try {
+            Replies.await(loop.ask(exchange));
+        } finally {
+            named.detach(previous);
+        }
         return IssueClientCertificateReply.newBuilder()
                 .setCertificates(issued.chain())
                 .setRoots(issued.roots())
