@@ -133,14 +133,15 @@ final class BindClassifier {
         if (dataTarget.isPresent()) {
             return Optional.of("it has files, and is writable at " + dataTarget.get() + ", where programs keep data");
         }
-        if (git.tracks(path) || targets.stream().allMatch(PathHints::isConfigurationTarget)) {
+        if (targets.stream().allMatch(PathHints::isConfigurationTarget)) {
             return Optional.empty();
         }
-        if (git.isUntracked(path)) {
-            return Optional.of("it is writable, and git neither tracks nor ignores its files");
+        // Even if Git tracks its files: one committed file must not turn a volume into a temporary copy.
+        if (PathHints.isNamedLikeData(path)) {
+            return Optional.of("it has files, is writable, and is named like a data directory");
         }
-        return PathHints.isNamedLikeData(path)
-                ? Optional.of("it has files, is writable, and is named like a data directory")
+        return !git.tracks(path) && git.isUntracked(path)
+                ? Optional.of("it is writable, and git neither tracks nor ignores its files")
                 : Optional.empty();
     }
 

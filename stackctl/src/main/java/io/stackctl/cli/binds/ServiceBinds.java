@@ -136,15 +136,16 @@ final class ServiceBinds {
 
     /** A path in a data directory ties the service to the same node. */
     private void addNodePath(MountSpec.Bind mount, BindSource source, boolean create) {
-        var directory = resolved.values().stream()
+        var directories = resolved.values().stream()
                 .filter(other -> other.outcome() instanceof Outcome.NodeDirectory)
                 .map(Resolved::source)
                 .filter(other -> source.path().startsWith(other.path()))
-                .findFirst();
-        directory.ifPresent(outermost -> labels.put(
-                DataDirectory.LABEL + BindNames.directory(outermost),
-                outermost.path().toString()));
-        var path = directory.isPresent() ? source.path().toString() : mount.source();
+                .toList();
+        // Each keeps its own location, so adding or removing a bind of an outer directory does not free the service.
+        directories.forEach(directory -> labels.put(
+                DataDirectory.LABEL + BindNames.directory(directory),
+                directory.path().toString()));
+        var path = directories.isEmpty() ? mount.source() : source.path().toString();
         mounts.add(new MountSpec.Bind(path, mount.target(), mount.readOnly(), mount.propagation(), create));
     }
 

@@ -121,6 +121,27 @@ class ProjectBindsTest {
     }
 
     @Test
+    void aTrackedFileDoesNotTurnADataDirectoryIntoAnUpload() throws Exception {
+        project.write("uploads/default.png", "x");
+        project.run("git", "init", "-q");
+        project.run("git", "add", "uploads");
+
+        assertRefused(project.resolve("./uploads:/var/www/html/files"), "named like a data directory");
+    }
+
+    @Test
+    void aBindOfAnOuterDirectoryKeepsTheLocationOfTheInnerOne() {
+        var services = project.resolve("/srv/app/db:/db", "/srv/app:/src")
+                .stack()
+                .orElseThrow()
+                .services();
+
+        assertThat(DataDirectory.of(services.getFirst()))
+                .extracting(DataDirectory::path)
+                .containsExactlyInAnyOrder("/srv/app", "/srv/app/db");
+    }
+
+    @Test
     void aWritableDirectoryOfARepositoryIsUploadedOnlyOnceGitTracksIt() throws Exception {
         project.write("config/settings", "x");
         project.write("other", "x");

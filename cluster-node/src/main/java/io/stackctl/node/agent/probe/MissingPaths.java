@@ -1,5 +1,6 @@
 package io.stackctl.node.agent.probe;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ final class MissingPaths {
 
     /** Returns no paths if the file system does not respond in time. */
     synchronized List<String> among(List<String> paths) {
-        if (paths.isEmpty() || !stuck.compareAndSet(false, true)) {
+        if (paths.isEmpty() || inContainer() || !stuck.compareAndSet(false, true)) {
             return List.of();
         }
         var found = new CompletableFuture<List<String>>();
@@ -26,6 +27,15 @@ final class MissingPaths {
         });
         return found.completeOnTimeout(List.of(), ProbeLimits.PATHS.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
+    }
+
+    /** A daemon in a container shares the host's processes, but sees only the host paths that were mounted for it. */
+    private static boolean inContainer() {
+        try {
+            return !Files.isSameFile(Path.of("/"), Path.of("/proc/1/root"));
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private static boolean isMissing(String path) {
