@@ -169,7 +169,7 @@ class RevisionCommandsTest {
         cluster.revisions.add(revision(43, Optional.of(41L), StackRevision.Result.ROLLING));
         var run = CommandRun.of(cluster, "history", "demo");
         assertThat(run.code()).isZero();
-        assertThat(run.out().lines().toList().get(0)).matches("REVISION +WHEN +WHO +GIT +RESULT +MESSAGE");
+        assertThat(run.out().lines().toList().get(0)).matches("REVISION +WHEN +WHO +GIT +RESULT +MESSAGE +CALLER");
         assertThat(run.out().lines().toList().get(1)).startsWith("43 ").contains("rolling (restores 41)");
         assertThat(run.out().lines().toList().get(2))
                 .startsWith("42 ")

@@ -166,7 +166,7 @@ class RolesTest {
                         .lines())
                 .hasSize(3)
                 .containsOnly("tester cert:ci");
-        assertThat(good("ci", "history", "review-7")).contains("tester (cert:ci)");
+        assertThat(good("ci", "history", "review-7")).containsPattern("(?m) tester .* cert:ci$");
         good("ci", "rm", "review-7");
         assertThat(leader.good("events", "--filter", "caller=cert:ci", "--format", "{{.Type}} {{.Event}} {{.Stack}}")
                         .lines())

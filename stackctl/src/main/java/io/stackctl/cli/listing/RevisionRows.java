@@ -17,7 +17,7 @@ public final class RevisionRows {
     private static final int COMMIT_SHOWN = 12;
 
     public static final Layout LAYOUT = Layout.of(
-            "{{.Revision}}\t{{.When}}\t{{.Who}}\t{{.Git}}\t{{.Result}}\t{{.Message}}",
+            "{{.Revision}}\t{{.When}}\t{{.Author}}\t{{.Git}}\t{{.Result}}\t{{.Message}}\t{{.Caller}}",
             "{{.Revision}}",
             "revision: {{.Revision}}\nat: {{.At}}\nresult: {{.Result}}",
             "Revision",
