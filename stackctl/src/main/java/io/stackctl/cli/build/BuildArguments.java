@@ -56,7 +56,7 @@ final class BuildArguments {
                                                 + imageOf.apply(location.substring(Build.SERVICE_CONTEXT.length()))
                                         : location)));
         passOn(build.options());
-        options.add(context);
+        options.addAll(List.of("--", context));
     }
 
     List<String> options() {

@@ -83,6 +83,7 @@ class BuildPlanTest {
                         "--build-arg=MODE=fast",
                         "--build-arg=NPM_TOKEN",
                         "--secret=id=npm,type=env,env=STACKCTL_BUILD_SECRET_2",
+                        "--",
                         directory.toString());
         assertThat(arguments.variables())
                 .containsEntry("NPM_TOKEN", "hidden")
