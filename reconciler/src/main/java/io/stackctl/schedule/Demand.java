@@ -14,6 +14,7 @@ import io.stackctl.spec.Placement;
 import io.stackctl.spec.Resources;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StoredReference;
+import io.stackctl.spec.archive.ArchiveConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public record Demand(
         List<NetworkId> encrypted,
         int format) {
 
-    /** The log format that added lifecycle hooks and device requests. */
+    /** The log format that added lifecycle hooks, device requests and uploaded project files. */
     private static final int HOOKS_FORMAT = 7;
 
     /** stackctl implements this driver itself, so the engine does not need it. */
@@ -98,7 +99,8 @@ public record Demand(
 
     private static int format(ContainerSpec container) {
         boolean plain = container.command().hooks().isEmpty()
-                && container.access().deviceRequests().isEmpty();
+                && container.access().deviceRequests().isEmpty()
+                && container.configs().stream().noneMatch(ArchiveConfigs::isArchive);
         return Math.max(
                 plain ? 0 : HOOKS_FORMAT,
                 container.image().startsWith(StoredReference.PREFIX) ? StoredImage.FORMAT : 0);

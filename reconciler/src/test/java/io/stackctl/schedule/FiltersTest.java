@@ -70,6 +70,11 @@ class FiltersTest {
                                 Specs.hooked(),
                                 List.of(ONE, TWO),
                                 "no suitable node (outdated daemon on 2 nodes)"),
+                        new Case(
+                                "uploaded files",
+                                Specs.withUpload(),
+                                List.of(Nodes.reading(ONE, 6), Nodes.reading(TWO, 7)),
+                                "id2"),
                         new Case("enough memory", memory(8192), List.of(ONE), "id1"),
                         new Case(
                                 "too little memory",

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class ProjectFilesTest {
     private static final String FAST =
-            "x-drain: 0s, deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}";
+            "restart: always, x-drain: 0s, deploy: {update_config: {monitor: 1ms}, rollback_config: {monitor: 1ms}}";
 
     @TempDir
     private Path root;

@@ -89,7 +89,7 @@ final class SampleProject implements AutoCloseable {
                 docker() { %s -H %s "$@"; }
                 docker create --name base test/base:1 true
                 docker commit -c 'CMD ["nginx", "-g", "daemon off;"]' base nginx:1.27-alpine
-                docker commit -c 'ENV PATH=/bin:/postgres/bin PGDATA=/var/lib/postgresql/data' -c 'STOPSIGNAL SIGINT' \\
+                docker commit -c 'ENV PATH=/bin:/postgres/bin PGDATA=/var/lib/postgresql/data' \\
                   -c 'ENTRYPOINT ["docker-entrypoint.sh"]' -c 'CMD ["postgres"]' base postgres:17-alpine
                 docker tag test/base:1 busybox:1.37-musl
                 docker rm base

@@ -6,11 +6,13 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.node.store.LogFormat;
 import io.stackctl.plan.ObjectKind;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.view.StackPhase;
@@ -91,6 +93,21 @@ final class OperatorScenario {
         removeEverything();
     }
 
+    /** Tasks with uploaded files are placed only on nodes that read the current log format. */
+    private static Node upgraded(Node node) {
+        var old = node.description();
+        return node.with(
+                new Node.Description(
+                        old.hostname(),
+                        old.platform(),
+                        old.nanoCpus(),
+                        old.memoryBytes(),
+                        old.generic(),
+                        LogFormat.HIGHEST,
+                        old.engine()),
+                Instant.EPOCH);
+    }
+
     private void begin(int nodes) {
         var usual = world.state.settings();
         world.leader.request(new Change.PutSettings(new ClusterSettings(
@@ -104,7 +121,7 @@ final class OperatorScenario {
                         Optional.of(Bytes.of(new byte[32])))
                 .waitingForVolumes(true)));
         for (int i = 0; i < nodes; i++) {
-            world.add(NodeBuilder.node("n" + i, NODE_MEMORY, Instant.EPOCH));
+            world.add(upgraded(NodeBuilder.node("n" + i, NODE_MEMORY, Instant.EPOCH)));
         }
         operator.run(new OperatorCommand.CreateObject(ObjectKind.NETWORK, ServiceFile.EXTERNAL_NETWORK));
         operator.run(new OperatorCommand.CreateObject(ObjectKind.SECRET, ServiceFile.EXTERNAL_SECRET));
