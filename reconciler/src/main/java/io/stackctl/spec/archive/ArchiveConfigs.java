@@ -12,6 +12,9 @@ public final class ArchiveConfigs {
     /** The templating driver of an archive. */
     public static final String DRIVER = "stackctl-archive";
 
+    /** The log format of the first version that unpacks archives. */
+    public static final int FORMAT = 7;
+
     /** The config label with the bound path, relative to the project directory. */
     public static final String SOURCE_LABEL = "io.stackctl.source";
 

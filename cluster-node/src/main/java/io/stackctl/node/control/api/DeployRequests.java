@@ -57,6 +57,9 @@ final class DeployRequests {
         var logins = RequestLogins.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
         var stack = SpecCodec.fromMessage(message.getStack());
         RequestLimits.check(stack, state);
+        if (message.getProjectFiles() && state.settings().format() < ArchiveConfigs.FORMAT) {
+            throw new DecodeException("the cluster cannot store a project's files yet: upgrade every manager first");
+        }
         var resolved = digests.resolved(stack, message.getResolveImage(), state, logins);
         return new Read(new DeployRequests(vault, logins).request(message, resolved.spec()), resolved.unchecked());
     }
