@@ -1,6 +1,8 @@
 package io.stackctl.cluster;
 
+import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Namespace;
+import io.stackctl.spec.ServiceSpec;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,10 +17,7 @@ public final class OwningStack {
         return of(
                 state,
                 service.stack(),
-                state.specs()
-                        .get(service.spec())
-                        .<Map<String, String>>map(spec -> spec.labels())
-                        .orElse(Map.of()));
+                state.specs().get(service.spec()).map(ServiceSpec::labels).orElse(Immutable.emptyMap()));
     }
 
     public static String of(ClusterState state, Network network) {

@@ -1,11 +1,9 @@
 package io.stackctl.cluster;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Lets the CI jobs of one repository exchange their OpenID Connect (OIDC) token for a client certificate.
@@ -53,6 +51,11 @@ public record TrustRule(
         }
     }
 
+    /** Has no user information, and only characters that are legal in a URL. */
+    private static final Pattern SECURE_URL = Pattern.compile(
+            "(https://([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|\\[[0-9A-Fa-f:]+])|http://(127\\.0\\.0\\.1|\\[::1]))"
+                    + "(:[0-9]{1,5})?([/?](?!.*%(?![0-9A-Fa-f]{2}))[\\w.~!$&'()*+,;=:@/?%-]*)?");
+
     /** The audience that a token must name. It differs between clusters, so one cluster cannot use a token at another. */
     public static String audience(String rootDigest) {
         return "stackctl:" + rootDigest;
@@ -60,16 +63,7 @@ public record TrustRule(
 
     /** Whether signing keys may be fetched from the URL: over HTTPS, or from this host. */
     public static boolean isSecure(String url) {
-        try {
-            var uri = new URI(url);
-            return uri.getHost() != null
-                    && uri.getUserInfo() == null
-                    && ("https".equals(uri.getScheme())
-                            || ("http".equals(uri.getScheme())
-                                    && List.of("127.0.0.1", "[::1]").contains(uri.getHost())));
-        } catch (URISyntaxException malformed) {
-            return false;
-        }
+        return SECURE_URL.matcher(url).matches();
     }
 
     public boolean acceptsRef(String actual) {
