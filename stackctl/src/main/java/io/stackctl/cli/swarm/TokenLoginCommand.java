@@ -20,8 +20,7 @@ import picocli.CommandLine.Option;
         description = "Exchange a CI job's OIDC token for a short-lived client certificate",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  export STACKCTL_HOST=tcp://manager1 STACKCTL_CERTIFICATE=/tmp/job.pem",
-            "  stackctl swarm trust login --ca-digest sha256:DIGEST",
+            "  stackctl -H tcp://manager1 --certificate job.pem swarm trust login --ca-digest sha256:DIGEST",
             "",
             "The certificate is written to the file that --certificate or $STACKCTL_CERTIFICATE names, where later commands read it.",
             "The token comes from $STACKCTL_ID_TOKEN, or else from GitHub Actions. Each token is accepted once."
