@@ -31,15 +31,15 @@ final class Allocator implements Stage {
                 collect(draft, service, needy);
             }
         }
+        if (draft.full()) {
+            // The next tick follows immediately. This one could only compute changes that no longer fit.
+            return;
+        }
         if (!needy.isEmpty()) {
             draft.addresses().learn(draft.state(), networks(draft, needy));
             needy.forEach(it -> serve(draft, it.service(), it.task()));
         }
-        for (var service : draft.services()) {
-            if (!service.removing()) {
-                VirtualIpAllocator.give(draft, service);
-            }
-        }
+        VirtualIpAllocator.give(draft);
     }
 
     private static void collect(Draft draft, Service service, List<Needy> needy) {

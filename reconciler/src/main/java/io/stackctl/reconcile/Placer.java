@@ -31,6 +31,9 @@ final class Placer implements Stage {
 
     @Override
     public void run(Draft draft) {
+        if (draft.full()) {
+            return;
+        }
         var candidates = candidates(draft);
         if (candidates.isEmpty()) {
             return;

@@ -7,10 +7,10 @@ import io.stackctl.cluster.Service;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.spec.EndpointMode;
 import io.stackctl.spec.ServiceSpec;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Allocates a service's virtual IPs, one on each of its networks. They are independent of the tasks, so clients can
@@ -19,30 +19,45 @@ import java.util.TreeSet;
 final class VirtualIpAllocator {
     private VirtualIpAllocator() {}
 
-    /** Releases the virtual IPs on networks that the service has left, and allocates the missing ones. */
-    static void give(Draft draft, Service service) {
+    /** Releases the virtual IPs on networks that services have left, and allocates the missing ones. */
+    static void give(Draft draft) {
         if (!draft.state().settings().joinsNodes()) {
             return;
         }
-        if (!service.addresses().isEmpty()) {
-            takeBack(draft, service);
+        var services =
+                draft.services().stream().filter(service -> !service.removing()).toList();
+        for (var service : services) {
+            if (!service.addresses().isEmpty()) {
+                takeBack(draft, service);
+            }
         }
+        // Loading the addresses of a network visits every task of the cluster, so all networks are loaded together.
+        var networks = services.stream()
+                .flatMap(service -> missing(draft, service))
+                .flatMap(Optional::stream)
+                .filter(network -> network.vxlan().isPresent())
+                .map(Network::id)
+                .toList();
+        draft.addresses().learn(draft.state(), networks);
+        for (var service : services) {
+            for (var network : missing(draft, service).toList()) {
+                if (!network.map(it -> give(draft, service, it)).orElse(false)) {
+                    draft.keepAwake(service);
+                }
+            }
+        }
+    }
+
+    /** The networks on which the service still needs a virtual IP. An empty element is a network that does not exist yet. */
+    private static Stream<Optional<Network>> missing(Draft draft, Service service) {
         var spec = draft.spec(service);
-        if (spec.endpointMode() != EndpointMode.VIP) {
-            return;
-        }
-        for (var attachment : spec.networks()) {
-            var network = draft.networks().find(attachment.network());
-            if (draft.networks().needsNone(attachment)
-                    || !network.map(VxlanIds::reachesNodes).orElse(true)
-                    || network.filter(it -> service.addresses().containsKey(it.id()))
-                            .isPresent()) {
-                continue;
-            }
-            if (!network.map(it -> give(draft, service, it)).orElse(false)) {
-                draft.keepAwake(service);
-            }
-        }
+        return spec.networks().stream()
+                .filter(attachment -> spec.endpointMode() == EndpointMode.VIP
+                        && !draft.networks().needsNone(attachment))
+                .map(attachment -> draft.networks().find(attachment.network()))
+                .filter(network -> network.map(it -> VxlanIds.reachesNodes(it)
+                                && !service.addresses().containsKey(it.id()))
+                        .orElse(true));
     }
 
     /** Returns false if the network has no VXLAN yet or no free address. */
@@ -50,7 +65,6 @@ final class VirtualIpAllocator {
         if (network.vxlan().isEmpty()) {
             return false;
         }
-        draft.addresses().learn(draft.state(), List.of(network.id()));
         var free = draft.addresses().next(network);
         if (free.isEmpty()) {
             return false;

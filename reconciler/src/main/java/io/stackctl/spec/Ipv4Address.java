@@ -6,22 +6,25 @@ import java.util.Optional;
 public record Ipv4Address(int bits) implements Comparable<Ipv4Address> {
     /** Parses dotted-decimal notation. Returns empty if the text is invalid. */
     public static Optional<Ipv4Address> parse(String text) {
-        var parts = text.split("\\.", -1);
-        if (parts.length != 4) {
-            return Optional.empty();
-        }
         int bits = 0;
-        for (var part : parts) {
-            if (part.isEmpty() || part.length() > 3 || !part.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        int octets = 0;
+        int octet = 0;
+        int digits = 0;
+        for (int index = 0; index <= text.length(); index++) {
+            char next = index < text.length() ? text.charAt(index) : '.';
+            if (next >= '0' && next <= '9' && digits < 3) {
+                octet = octet * 10 + next - '0';
+                digits++;
+            } else if (next == '.' && digits > 0 && octet <= 255) {
+                bits = bits << 8 | octet;
+                octets++;
+                octet = 0;
+                digits = 0;
+            } else {
                 return Optional.empty();
             }
-            int octet = Integer.parseInt(part);
-            if (octet > 255) {
-                return Optional.empty();
-            }
-            bits = bits << 8 | octet;
         }
-        return Optional.of(new Ipv4Address(bits));
+        return octets == 4 ? Optional.of(new Ipv4Address(bits)) : Optional.empty();
     }
 
     public Ipv4Address plus(long offset) {
