@@ -69,7 +69,8 @@ final class OlderClusterGuard implements ClientInterceptor {
             var reply = ControlGrpc.newBlockingStub(channel)
                     .withInterceptors(new StaleReads(_ -> {}))
                     .withDeadline(options.getDeadline())
-                    .listNodes(ListNodesRequest.getDefaultInstance());
+                    .listNodes(
+                            ListNodesRequest.newBuilder().setManagersOnly(true).build());
             return ResponseMessages.nodes(reply.getNodesList()).stream()
                     .filter(node -> node.role() == Node.Role.MANAGER)
                     // A manager that has not described itself yet has no format.

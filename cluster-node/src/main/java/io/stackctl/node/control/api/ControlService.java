@@ -275,6 +275,10 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void listNodes(ListNodesRequest message, StreamObserver<ListNodesReply> observer) {
+        if (message.getManagersOnly()) {
+            Replies.answer(observer, () -> new Listings(publisher.state()).managers());
+            return;
+        }
         Replies.answer(
                 observer,
                 () -> new Listings(publisher.state())

@@ -2,6 +2,7 @@ package io.stackctl.node.control.api;
 
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
+import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Quarantine;
 import io.stackctl.cluster.Service;
@@ -107,6 +108,16 @@ public final class Listings {
                             .setSpec(SpecCodec.toMessage(state.spec(key)))));
         }
         return reply.addAllNodes(nodes()).build();
+    }
+
+    ListNodesReply managers() {
+        return ListNodesReply.newBuilder()
+                .addAllNodes(state.nodes()
+                        .values()
+                        .filter(node -> node.role() == Node.Role.MANAGER)
+                        .map(NodeCodec::toMessage)
+                        .toList())
+                .build();
     }
 
     ListNodesReply nodes(String self, String leader, List<NodeId> silent) {
