@@ -92,6 +92,37 @@ class DeployRoleTest {
     }
 
     @Test
+    void aRefusalDoesNotRevealWhetherAHostPathExists() throws Exception {
+        try (var manager = new LocalDaemon(root, "m1")) {
+            manager.init();
+            var certificate = root.resolve("ci.pem").toString();
+            manager.good("swarm", "client", "create", "ci", "--role", "deploy", "--stack", "shop", "-o", certificate);
+            var ci = Map.of(
+                    "STACKCTL_CONFIG",
+                    root.toString(),
+                    "STACKCTL_HOST",
+                    "tcp://" + manager.address(),
+                    "STACKCTL_CERTIFICATE",
+                    certificate);
+            var missing = root.resolve("missing");
+            var binding = PLAIN + "    volumes: [{type: bind, source: '%s', target: /data}]\n".formatted(missing);
+            var path = file(binding);
+
+            // Not detached, because --detach skips the check.
+            for (var name : List.of("diff", "deploy")) {
+                var command = new String[] {name, "--resolve-image", "never", "-c", path, "shop"};
+                Await.until(
+                        "an admin is told",
+                        LocalDaemon.LIMIT,
+                        () -> manager.ask(command).err().contains("does not exist"));
+                var refused = CliRun.with(ci, command);
+                assertNeeds(refused, "bind=" + missing);
+                assertThat(refused.all()).doesNotContain("does not exist");
+            }
+        }
+    }
+
+    @Test
     void everyCommandIsCheckedAndARefusalNamesItsLine() throws Exception {
         try (var manager = new LocalDaemon(root, "m1")) {
             manager.init();

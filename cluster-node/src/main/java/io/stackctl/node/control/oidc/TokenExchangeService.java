@@ -80,7 +80,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
         });
     }
 
-    /** Does not use the forwarding interceptor, which trusts headers that an anonymous caller could set.  */
+    /** Does not use the forwarding interceptor, which trusts headers that an anonymous caller could set. */
     private IssueClientCertificateReply forward(ExchangeTokenRequest request)
             throws StatusException, InterruptedException {
         if (request.getForwarded()) {
