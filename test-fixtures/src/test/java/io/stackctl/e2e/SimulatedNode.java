@@ -24,6 +24,7 @@ import io.stackctl.wire.proto.NodeDescriptionMessage;
 import io.stackctl.wire.proto.Reports;
 import io.stackctl.wire.proto.TaskAssignmentMessage;
 import io.stackctl.wire.proto.TaskReport;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +50,10 @@ final class SimulatedNode implements AutoCloseable {
 
     private final AtomicInteger sessions = new AtomicInteger();
     private volatile boolean frozen;
+    private volatile Duration heartbeat = Limits.HEARTBEAT;
+
+    /** Like the agent, the node sends a heartbeat only if it has sent nothing else. */
+    private volatile long sentAt = System.nanoTime();
 
     private long reports;
 
@@ -107,6 +112,7 @@ final class SimulatedNode implements AutoCloseable {
             for (var message = session.receive(); message.isPresent(); message = session.receive()) {
                 totals.bytes().add(message.get().getSerializedSize());
                 if (message.get().hasStanding()) {
+                    heartbeat = Duration.ofMillis(message.get().getStanding().getHeartbeatMillis());
                     session.told(message.get().getStanding());
                     send(
                             session,
@@ -126,12 +132,16 @@ final class SimulatedNode implements AutoCloseable {
     private void beat(ManagerLink.Session session) {
         try {
             while (!frozen) {
-                TimeUnit.NANOSECONDS.sleep(Limits.HEARTBEAT.toNanos());
-                send(
-                        session,
-                        AgentMessage.newBuilder()
-                                .setHeartbeat(Heartbeat.getDefaultInstance())
-                                .build());
+                long left = heartbeat.toNanos() - (System.nanoTime() - sentAt);
+                if (left > 0) {
+                    TimeUnit.NANOSECONDS.sleep(left);
+                } else {
+                    send(
+                            session,
+                            AgentMessage.newBuilder()
+                                    .setHeartbeat(Heartbeat.getDefaultInstance())
+                                    .build());
+                }
             }
         } catch (LinkBroken | InterruptedException _) {
             // The receiving thread notices the end of the session too.
@@ -191,6 +201,7 @@ final class SimulatedNode implements AutoCloseable {
             throws LinkBroken, InterruptedException {
         if (!frozen) {
             session.send(message);
+            sentAt = System.nanoTime();
         }
     }
 

@@ -18,7 +18,7 @@ public final class Limits {
     /** Maximum delay between attempts of an engine call. */
     public static final Duration ENGINE_RETRY_LONGEST = Duration.ofSeconds(5);
 
-    /** The agent's heartbeat interval. */
+    /** The heartbeat interval, except in large clusters ({@link NodeLimits#heartbeat}). */
     public static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
     /** How long a receiver may stop reading before its stream is abandoned. */
@@ -33,14 +33,14 @@ public final class Limits {
     /** Maximum message size in bytes. The largest message is a deploy with many large configs. */
     public static final int MESSAGE_BYTES = 64 << 20;
 
-    /** Number of heartbeats within the node-down timeout. At least one is sent per second regardless. */
+    /** Number of heartbeats within the node-down timeout. A long timeout does not lengthen the interval. */
     public static final int HEARTBEATS_OF_DOWN_TIME = 5;
 
     /** Number of missed heartbeats after which a session counts as lost. */
     public static final int HEARTBEATS_MISSED = 3;
 
     /**
-     * Silence after which an agent looks for another manager. At three heartbeats, it finds the next leader before that
+     * The shortest silence after which an agent looks for another manager. At three heartbeats, it finds the next leader before that
      * leader marks its node down.
      */
     public static final Duration MANAGER_SILENCE = Duration.ofSeconds(3);

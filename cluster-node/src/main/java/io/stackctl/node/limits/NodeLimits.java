@@ -32,6 +32,22 @@ public final class NodeLimits {
     /** Maximum number of nodes in a cluster: the size in the scale benchmark, with room for managers and for replacing nodes. */
     public static final int NODES = 2_500;
 
+    /** The longest heartbeat interval, in multiples of {@link Limits#HEARTBEAT}. */
+    private static final int LONGEST_HEARTBEAT_FACTOR = 4;
+
+    /** {@link Limits#HEARTBEAT}, plus the same again for every 500 nodes, so that heartbeats do not occupy the leader. */
+    public static Duration heartbeat(int nodes) {
+        return Limits.HEARTBEAT.multipliedBy(Math.min(LONGEST_HEARTBEAT_FACTOR, 1 + nodes / 500));
+    }
+
+    /** The configured node-down timeout, extended where {@link #heartbeat} is. */
+    public static Duration downAfter(Duration configured, int nodes) {
+        var interval = heartbeat(nodes);
+        return interval.equals(Limits.HEARTBEAT)
+                ? configured
+                : atLeast(configured, interval.multipliedBy(Limits.HEARTBEATS_OF_DOWN_TIME));
+    }
+
     /** {@link #FIND_LEADER}, extended above 500 nodes: probing thousands of nodes takes a busy leader longer. */
     public static Duration findLeader(int nodes) {
         return atLeast(FIND_LEADER, Duration.ofMillis(10L * nodes));

@@ -29,8 +29,11 @@ public final class PollIntervals {
     /** How long a node's session pauses after a revision with no changes for the node. */
     public static final Duration IDLE = Duration.ofMillis(10);
 
-    /** The least interval between two updates of one session, per node of the cluster. Bounds all sessions together to 5,000 updates per second. */
-    public static final Duration SESSION_PACE = Duration.ofNanos(200_000);
+    /** How long a session pauses after an update, per node of the cluster. Limits all sessions together to 2,000 updates per second. */
+    public static final Duration UPDATE_PACE = Duration.ofNanos(500_000);
+
+    /** The same after a revision that needed no update, which is cheaper. */
+    public static final Duration CHECK_PACE = Duration.ofNanos(200_000);
 
     /** Maximum head start that the node of a new task gets over the nodes that will route traffic to it. */
     public static final Duration HEAD_START = Duration.ofMillis(100);

@@ -1,6 +1,7 @@
 package io.stackctl.node.member;
 
 import io.grpc.Channel;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.stackctl.node.agent.link.ManagerChannels;
 import io.stackctl.node.control.loop.ProbeResult;
@@ -11,7 +12,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -35,6 +38,8 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     private Optional<PeerAddress> leader = Optional.empty();
     private Optional<PeerAddress> dialled = Optional.empty();
     private Optional<ManagedChannel> channel = Optional.empty();
+    /** Connections to managers that were not the leader. They are kept until one is found, to save their TLS handshakes. */
+    private final Map<PeerAddress, ManagedChannel> followers = new HashMap<>();
     /** Whether the local manager was tried last and knows no leader. */
     private boolean homeIsLost;
     /** This node's own address, which is skipped because the local manager is tried directly. */
@@ -69,8 +74,10 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     @Override
     public synchronized Channel current() {
         if (channel.isEmpty()) {
+            closeDisconnectedFollowers();
             dialled = target();
-            channel = dialled.flatMap(address -> dialer.get().map(by -> by.dial(address)));
+            channel = dialled.flatMap(address -> Optional.ofNullable(followers.remove(address))
+                    .or(() -> dialer.get().map(by -> by.dial(address))));
         }
         return channel.or(() -> home)
                 .orElseThrow(() -> new IllegalStateException("a worker must know at least one manager"));
@@ -92,7 +99,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
         var others = new ArrayList<>(addresses);
         own.ifPresent(others::remove);
         if (others.size() > 1) {
-            var there = ProbeResult.openedBy(others);
+            var there = reachable(others);
             if (!there.isEmpty()) {
                 others.retainAll(there);
             }
@@ -105,12 +112,47 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
                 : Optional.of(others.get(ThreadLocalRandom.current().nextInt(others.size())));
     }
 
+    /** Probes only the managers that have not just responded. */
+    private List<PeerAddress> reachable(List<PeerAddress> candidates) {
+        var opened = ProbeResult.openedBy(candidates.stream()
+                .filter(address -> !followers.containsKey(address))
+                .toList());
+        return candidates.stream()
+                .filter(address -> followers.containsKey(address) || opened.contains(address))
+                .toList();
+    }
+
     @Override
     public synchronized void failed(Optional<String> named) {
-        homeIsLost = channel.isEmpty() && named.isEmpty();
         channel.ifPresent(ManagedChannel::shutdownNow);
+        moveOn(named);
+    }
+
+    @Override
+    public synchronized void declined(Optional<String> named) {
+        channel.ifPresent(open -> followers.put(dialled.orElseThrow(), open));
+        moveOn(named);
+    }
+
+    private void moveOn(Optional<String> named) {
+        homeIsLost = channel.isEmpty() && named.isEmpty();
         channel = Optional.empty();
         leader = named.flatMap(PeerAddress::parse);
+    }
+
+    private void closeDisconnectedFollowers() {
+        for (var kept = followers.values().iterator(); kept.hasNext(); ) {
+            var open = kept.next();
+            if (open.getState(false) != ConnectivityState.READY) {
+                open.shutdownNow();
+                kept.remove();
+            }
+        }
+    }
+
+    private void closeFollowers() {
+        followers.values().forEach(ManagedChannel::shutdownNow);
+        followers.clear();
     }
 
     @Override
@@ -121,6 +163,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
 
     private synchronized void take(List<PeerAddress> newest, Optional<PeerAddress> self) {
         own = self;
+        closeFollowers();
         if (channel.isEmpty()) {
             // The message came from the local manager, so other calls can go there too.
             homeIsLost = false;
@@ -146,6 +189,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
 
     @Override
     public synchronized void close() {
+        closeFollowers();
         channel.ifPresent(ManagedChannel::shutdownNow);
         home.ifPresent(ManagedChannel::shutdownNow);
     }

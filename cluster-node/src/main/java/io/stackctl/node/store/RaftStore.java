@@ -46,6 +46,7 @@ public final class RaftStore implements Store {
     private final FatalExit fatal;
     private final Optional<DataKeys> keys;
     private volatile @Nullable Running running;
+    private volatile @Nullable Thread tuning;
     /** Kept after the store is closed, so that a late reader never sees a state older than the one it waited for. */
     private volatile @Nullable ClusterStateMachine machine;
 
@@ -170,6 +171,10 @@ public final class RaftStore implements Store {
                 folder.opened();
             }
             trouble.started();
+            var voters = new Voters(node, folder, storage.voters());
+            tuning = Thread.ofVirtual()
+                    .name("raft-tuning")
+                    .start(new LargeClusterTuning(node, voters, settings.channels, created::state));
         } catch (StoreException failed) {
             running = null;
             shutDown(node);
@@ -336,6 +341,7 @@ public final class RaftStore implements Store {
         if (now == null) {
             return;
         }
+        Optional.ofNullable(tuning).ifPresent(Thread::interrupt);
         handOver(now);
         running = null;
         shutDown(now.node);

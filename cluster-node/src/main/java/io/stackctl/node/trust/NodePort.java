@@ -49,13 +49,15 @@ public final class NodePort implements AutoCloseable {
         this.state = state;
         this.clock = clock;
         this.calls = Executors.newVirtualThreadPerTaskExecutor();
+        var handshakes = new HandshakeQueue(TrustLimits.HANDSHAKES, TrustLimits.HANDSHAKE_SLOT);
         try {
             this.server = NettyServerBuilder.forAddress(address)
                     .channelFactory(() -> {
                         var listening = loops.newServerSocket(Optional.ofNullable(address.getAddress()));
-                        listening.pipeline().addFirst(connections.watcher());
+                        listening.pipeline().addFirst(handshakes, connections.watcher());
                         return listening;
                     })
+                    .addTransportFilter(handshakes.completions())
                     .bossEventLoopGroup(loops.group())
                     .workerEventLoopGroup(loops.group())
                     .withOption(ChannelOption.SO_REUSEADDR, true)

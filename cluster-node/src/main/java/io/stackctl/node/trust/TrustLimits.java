@@ -15,6 +15,15 @@ public final class TrustLimits {
     /** The TLS handshake timeout. */
     public static final Duration HANDSHAKE = Duration.ofSeconds(10);
 
+    /** The maximum number of TLS handshakes that a node's port starts at once. */
+    public static final int HANDSHAKES = 16;
+
+    /** How long a handshake counts towards {@link #HANDSHAKES}. */
+    public static final Duration HANDSHAKE_SLOT = Duration.ofSeconds(1);
+
+    /** The maximum number of connections that wait for their handshake. The oldest is closed to make room. */
+    public static final int HANDSHAKES_WAITING = 4096;
+
     /** The minimum keepalive interval. Nodes that ping more often are disconnected. */
     public static final Duration KEEP_ALIVE_LEAST = Duration.ofSeconds(5);
 

@@ -40,6 +40,7 @@ import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.AgentSession;
+import io.stackctl.node.control.session.AssignmentSlots;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.control.session.LogBroker;
 import io.stackctl.node.store.LogFormat;
@@ -177,11 +178,16 @@ public final class ControlPlaneFixture implements AutoCloseable {
 
     /** Returns the manager side of a session with the node. The test plays the agent. */
     public AgentSession session(Outbox<ManagerMessage> outbox, boolean takesPieces) {
+        return session(outbox, takesPieces, AssignmentSlots.forThisHost());
+    }
+
+    public AgentSession session(Outbox<ManagerMessage> outbox, boolean takesPieces, AssignmentSlots slots) {
         return new AgentSession(
                 new AgentSession.Peer(NODE, true, takesPieces, true, true, LogFormat.HIGHEST),
                 1,
                 publisher,
                 loop,
+                slots,
                 outbox,
                 _ -> Optional.empty());
     }

@@ -3,22 +3,27 @@ package io.stackctl.node.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Channel;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.stackctl.cluster.ClusterId;
+import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
+import io.stackctl.fixtures.Await;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.Dialer;
 import io.stackctl.node.trust.NodeCredentials;
+import io.stackctl.node.trust.NodePort;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
 import io.stackctl.node.trust.TrustException;
 import io.stackctl.wire.proto.Standing;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +78,10 @@ class KnownManagersTest {
     }
 
     private Dialer dialer() {
+        return new Dialer(loops, credentials());
+    }
+
+    private static NodeCredentials credentials() {
         try {
             var authority = Authority.create(Instant.now());
             var request = SigningRequest.create();
@@ -83,11 +92,9 @@ class KnownManagersTest {
                     new ClusterId("c1"),
                     Trust.CERTIFICATE_LIFE,
                     Instant.now());
-            return new Dialer(
-                    loops,
-                    NodeCredentials.of(
-                            request.certified(chain),
-                            authority.trust(Trust.CERTIFICATE_LIFE).root()));
+            return NodeCredentials.of(
+                    request.certified(chain),
+                    authority.trust(Trust.CERTIFICATE_LIFE).root());
         } catch (TrustException e) {
             throw new AssertionError(e);
         }
@@ -148,6 +155,42 @@ class KnownManagersTest {
             var _ = managers.current();
             managers.failed(Optional.of(address()));
             assertLeadsThere(managers.current());
+        }
+    }
+
+    @Test
+    void theConnectionToAFollowerIsKeptUntilALeaderIsFound() throws Exception {
+        var credentials = credentials();
+        var dialer = Optional.of(new Dialer(loops, credentials));
+        var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var follower = NodePort.open(listen, loops, credentials, () -> ClusterState.EMPTY, Instant::now);
+                var managers = new KnownManagers(folder.resolve("managers"), () -> dialer, Optional.empty(), _ -> {})) {
+            var named = Optional.of("127.0.0.1:" + follower.port());
+            managers.failed(named);
+            var first = (ManagedChannel) managers.current();
+            Await.until("a connection", LIMIT, () -> first.getState(true) == ConnectivityState.READY);
+
+            managers.declined(named);
+            assertThat(managers.current()).isSameAs(first);
+
+            managers.declined(Optional.of(address()));
+            assertLeadsThere(managers.current());
+            assertThat(first.isShutdown()).isFalse();
+            managers.told(Standing.getDefaultInstance());
+            assertThat(first.isShutdown()).isTrue();
+        }
+    }
+
+    @Test
+    void aChannelThatNeverConnectedIsNotKept() throws Exception {
+        try (var managers = known(Optional.empty())) {
+            var unreachable = Optional.of("127.0.0.1:1");
+            managers.failed(unreachable);
+            var first = (ManagedChannel) managers.current();
+            managers.declined(unreachable);
+
+            assertThat(managers.current()).isNotSameAs(first);
+            assertThat(first.isShutdown()).isTrue();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.stackctl.node.agent.link;
 
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import io.stackctl.node.limits.AgentLimits;
@@ -15,6 +16,9 @@ import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.ProblemKind;
 import io.stackctl.wire.proto.PublishLogsReply;
 import io.stackctl.wire.proto.Standing;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -82,14 +86,28 @@ public final class GrpcManagerLink implements ManagerLink {
                 status.getCode() + (description == null ? "" : ": " + description), failure, removal(failure));
     }
 
-    private record GrpcSession(
-            BlockingClientCall<AgentMessage, ManagerMessage> call,
-            InboundActivityTracer arrivals,
-            ManagerChannels channels)
-            implements Session {
+    private static final class GrpcSession implements Session {
+        private final BlockingClientCall<AgentMessage, ManagerMessage> call;
+        private final InboundActivityTracer arrivals;
+        private final ManagerChannels channels;
+
+        /** The silence after which the manager counts as lost. */
+        private volatile Duration patience = Limits.MANAGER_SILENCE;
+
+        private volatile boolean welcomed;
+
+        GrpcSession(
+                BlockingClientCall<AgentMessage, ManagerMessage> call,
+                InboundActivityTracer arrivals,
+                ManagerChannels channels) {
+            this.call = call;
+            this.arrivals = arrivals;
+            this.channels = channels;
+        }
+
         @Override
         public void send(AgentMessage message) throws LinkBroken, InterruptedException {
-            var limit = message.hasHello() ? AgentLimits.MANAGER_DIAL : Limits.MANAGER_SILENCE;
+            var limit = message.hasHello() ? AgentLimits.MANAGER_DIAL : patience;
             try {
                 if (!call.write(message, limit.toMillis(), TimeUnit.MILLISECONDS)) {
                     channels.failed(Optional.empty());
@@ -103,29 +121,49 @@ public final class GrpcManagerLink implements ManagerLink {
                 throw new LinkBroken("the session has ended", cancelled);
             } catch (StatusException failure) {
                 // A send can also detect a dead manager, which must not be redialed forever.
-                channels.failed(leader(failure));
-                throw broken(failure);
+                throw ended(failure);
             }
         }
 
         @Override
         public Optional<ManagerMessage> receive() throws LinkBroken, InterruptedException {
-            var wait = Limits.MANAGER_SILENCE;
+            var wait = patience;
             while (true) {
                 try {
-                    return Optional.ofNullable(call.read(wait.toNanos(), TimeUnit.NANOSECONDS));
+                    var message = Optional.ofNullable(call.read(wait.toNanos(), TimeUnit.NANOSECONDS));
+                    message.ifPresent(this::note);
+                    return message;
                 } catch (TimeoutException silence) {
                     // On a slow link, a partly received message counts as a sign of life while bytes keep arriving.
-                    wait = Limits.MANAGER_SILENCE.minus(arrivals.silence());
+                    wait = patience.minus(arrivals.silence());
                     if (!wait.isPositive()) {
                         channels.failed(Optional.empty());
                         throw new LinkBroken("timed out waiting for a message from the manager", silence);
                     }
                 } catch (StatusException failure) {
-                    channels.failed(leader(failure));
-                    throw broken(failure);
+                    throw ended(failure);
                 }
             }
+        }
+
+        private void note(ManagerMessage message) {
+            welcomed = true;
+            long millis = Math.max(
+                    message.getWelcome().getHeartbeatMillis(),
+                    message.getStanding().getHeartbeatMillis());
+            if (millis > 0) {
+                var missed = Duration.ofMillis(millis).multipliedBy(Limits.HEARTBEATS_MISSED);
+                patience = Collections.max(List.of(missed, Limits.MANAGER_SILENCE));
+            }
+        }
+
+        private LinkBroken ended(StatusException failure) {
+            if (!welcomed && failure.getStatus().getCode() == Status.Code.UNAVAILABLE) {
+                channels.declined(leader(failure));
+            } else {
+                channels.failed(leader(failure));
+            }
+            return broken(failure);
         }
 
         @Override

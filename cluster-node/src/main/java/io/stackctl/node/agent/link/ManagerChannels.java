@@ -7,11 +7,16 @@ import java.util.function.Supplier;
 
 /** Selects the manager that an agent connects to. Owns the channels that it returns. */
 public interface ManagerChannels {
-    /** Returns the channel to the selected manager, which stays the same until {@link #failed}. */
+    /** Returns the channel to the selected manager, which stays the same until {@link #failed} or {@link #declined}. */
     Channel current();
 
     /** Reports a failed session. {@code leader} is the HOST:PORT that the manager redirected to. */
     void failed(Optional<String> leader);
+
+    /** Reports that no session began, usually because the manager is not the leader. A working connection may be kept. */
+    default void declined(Optional<String> leader) {
+        failed(leader);
+    }
 
     /** Receives the node's role and the managers' addresses from a manager. */
     void told(Standing standing);

@@ -190,7 +190,8 @@ final class NodeLiveness {
 
     /** A node that has not connected to this leader yet may still be searching for it. */
     private static Duration usual(ClusterState state, boolean met) {
-        var set = state.settings().nodeDownAfter();
+        var set = NodeLimits.downAfter(
+                state.settings().nodeDownAfter(), state.nodes().size());
         var search = NodeLimits.findLeader(state.nodes().size());
         return met || set.compareTo(search) > 0 ? set : search;
     }

@@ -69,6 +69,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     private final NodeProber prober;
     private final ConcurrentMap<NodeId, AgentSession> sessions = new ConcurrentHashMap<>();
     private final ConcurrentMap<NodeId, NodeClockMessage> clocks = new ConcurrentHashMap<>();
+    private final AssignmentSlots slots = AssignmentSlots.forThisHost();
     private final AtomicLong numbers = new AtomicLong();
     private final ConnectivityCheck survey = new ConnectivityCheck(this::probe, new RandomIds());
     private final HostSurvey hosts = new HostSurvey(this::ask);
@@ -245,7 +246,8 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                     hello.getTakesCommands(),
                     hello.getTakesHostQuestions(),
                     description.formats());
-            var opened = new AgentSession(peer, numbers.incrementAndGet(), publisher, loop, outbox, peers::votesAs);
+            var opened =
+                    new AgentSession(peer, numbers.incrementAndGet(), publisher, loop, slots, outbox, peers::votesAs);
             session = Optional.of(opened);
             Optional.ofNullable(sessions.put(node, opened)).ifPresent(AgentSession::end);
             var address = address(hello.getAddress(), known.get().status().address());

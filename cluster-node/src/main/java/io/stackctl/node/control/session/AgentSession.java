@@ -22,6 +22,8 @@ import io.stackctl.wire.proto.ReportsAccepted;
 import io.stackctl.wire.proto.Welcome;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -40,12 +42,16 @@ public final class AgentSession {
             .setHeartbeat(Heartbeat.getDefaultInstance())
             .build();
 
+    /** Nodes with an older log format give up on a manager after {@link Limits#MANAGER_SILENCE}, whatever the interval. */
+    private static final int SLOW_HEARTBEAT_FORMAT = 7;
+
     private final NodeId node;
     private final AssignmentFeed assignments;
     private final MembershipFeed standing;
     private final long number;
     private final Publisher publisher;
     private final ControlLoop loop;
+    private final AssignmentSlots slots;
     private final Outbox<ManagerMessage> outbox;
     private final boolean remote;
     private final boolean takesCommands;
@@ -58,6 +64,8 @@ public final class AgentSession {
 
     /** The earliest time to check the next revision, as a {@link System#nanoTime} value. */
     private long restUntil = System.nanoTime();
+
+    private long beatAt = System.nanoTime();
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
     private volatile boolean over;
@@ -91,6 +99,7 @@ public final class AgentSession {
             long number,
             Publisher publisher,
             ControlLoop loop,
+            AssignmentSlots slots,
             Outbox<ManagerMessage> outbox,
             Function<NodeId, Optional<Integer>> votesAs) {
         this.standing = new MembershipFeed(votesAs);
@@ -104,9 +113,10 @@ public final class AgentSession {
         this.number = number;
         this.publisher = publisher;
         this.loop = loop;
+        this.slots = slots;
         this.outbox = outbox;
         this.term = loop.leadership();
-        this.pace = new HeartbeatInterval(heartbeat());
+        this.pace = new HeartbeatInterval(wantedHeartbeat(publisher.pictures()));
     }
 
     NodeId node() {
@@ -168,9 +178,17 @@ public final class AgentSession {
         return Duration.ofNanos(System.nanoTime() - heardAt);
     }
 
-    private Duration heartbeat() {
-        var fifth = publisher.state().settings().nodeDownAfter().dividedBy(Limits.HEARTBEATS_OF_DOWN_TIME);
-        return fifth.compareTo(Limits.HEARTBEAT) < 0 ? fifth : Limits.HEARTBEAT;
+    /** While nothing is assigned, as in safe mode, the manager cannot tell whether the node has leases. */
+    private Duration wantedHeartbeat(Pictures pictures) {
+        return formats >= SLOW_HEARTBEAT_FORMAT && publisher.assigning()
+                ? HeartbeatInterval.scaled(pictures, node)
+                : HeartbeatInterval.usual(pictures.state());
+    }
+
+    /** How long the session may block before it checks whether it has ended. */
+    private Duration checkInterval() {
+        var interval = pace.current();
+        return interval.compareTo(Limits.HEARTBEAT) < 0 ? interval : Limits.HEARTBEAT;
     }
 
     private boolean lost() {
@@ -196,7 +214,7 @@ public final class AgentSession {
     public boolean send(ManagerMessage message) throws InterruptedException {
         long began = System.nanoTime();
         while (!over && !lost() && System.nanoTime() - began < Limits.SEND_WAIT.toNanos()) {
-            if (outbox.send(message, heartbeat())) {
+            if (outbox.send(message, checkInterval())) {
                 return true;
             }
             if (outbox.over()) {
@@ -211,7 +229,7 @@ public final class AgentSession {
         return send(ManagerMessage.newBuilder()
                 .setWelcome(Welcome.newBuilder()
                         .setClusterId(cluster.map(id -> id.value()).orElse(""))
-                        .setHeartbeatMillis(heartbeat().toMillis())
+                        .setHeartbeatMillis(pace.current().toMillis())
                         .setNow(Nanos.of(Instant.now())))
                 .build());
     }
@@ -224,52 +242,68 @@ public final class AgentSession {
         return term.isPresent() && term.equals(loop.leadership());
     }
 
+    private boolean open() {
+        return !over && !outbox.over() && !publisher.closed() && leads() && !lost();
+    }
+
     private void sendPictures() throws InterruptedException {
-        long spoke = System.nanoTime();
-        while (!over && !outbox.over() && !publisher.closed() && leads() && !lost()) {
+        while (open()) {
             if (!assignments.hasPieces()) {
                 TimeUnit.NANOSECONDS.sleep(restUntil - System.nanoTime());
             }
-            var untilHeartbeat = heartbeat().minusNanos(System.nanoTime() - spoke);
-            var pictures = publisher.after(looked, assignments.hasPieces() ? Duration.ZERO : untilHeartbeat);
+            var pictures = publisher.after(looked, assignments.hasPieces() ? Duration.ZERO : untilNextCheck());
             boolean news = !looked.equals(Revision.ZERO)
                     && !pictures.state().revision().equals(looked);
             if (news && publisher.givesWay(node)) {
                 pictures = publisher.after(pictures.state().revision(), PollIntervals.HEAD_START);
             }
-            if (!sendStanding(pictures.state()) || !sendPiece(pictures.state())) {
+            if (!sendStanding(pictures) || !sendPiece(pictures.state())) {
                 return;
             }
             // Send heartbeats even when the state changes constantly but nothing concerns this node.
-            if (System.nanoTime() - spoke >= heartbeat().toNanos()) {
-                send(HEARTBEAT);
-                spoke = System.nanoTime();
-            }
-            if (!pictures.state().revision().equals(looked) && !sendPicture(pictures)) {
+            sendHeartbeatIfDue();
+            if (!pictures.state().revision().equals(looked) && !sendRevision(pictures)) {
                 return;
             }
+        }
+    }
+
+    private Duration untilHeartbeat() {
+        return pace.current().minusNanos(System.nanoTime() - beatAt);
+    }
+
+    private Duration untilNextCheck() {
+        return Collections.min(List.of(untilHeartbeat(), checkInterval()));
+    }
+
+    /** Never blocks. If the stream is full, the data that is still on its way shows the node that the manager is alive. */
+    private void sendHeartbeatIfDue() throws InterruptedException {
+        if (!untilHeartbeat().isPositive()) {
+            outbox.send(HEARTBEAT, Duration.ZERO);
+            beatAt = System.nanoTime();
         }
     }
 
     /** Batches revisions, more so in a large cluster. The rest is short enough to keep sending heartbeats. */
-    private void rest(ClusterState state, Duration least) {
+    private void rest(ClusterState state, Duration perNode, Duration least) {
         long paced = Math.min(
-                PollIntervals.SESSION_PACE.toNanos() * state.nodes().size(),
-                heartbeat().toNanos() / 2);
+                perNode.toNanos() * state.nodes().size(), pace.current().toNanos() / 2);
         restUntil = System.nanoTime() + Math.max(least.toNanos(), paced);
     }
 
     /** Returns false if the session has ended, which includes the removal of the node. */
-    private boolean sendStanding(ClusterState state) throws InterruptedException {
+    private boolean sendStanding(Pictures pictures) throws InterruptedException {
+        var state = pictures.state();
         var self = state.nodes().get(node);
         if (self.isEmpty()) {
             return false;
         }
-        var news = standing.next(self.get(), state, publisher.managers(), heartbeat());
+        var heartbeat = wantedHeartbeat(pictures);
+        var news = standing.next(self.get(), state, publisher.managers(), heartbeat);
         if (news.isEmpty()) {
             return true;
         }
-        pace.tell(heartbeat());
+        pace.tell(heartbeat);
         return send(ManagerMessage.newBuilder().setStanding(news.get()).build());
     }
 
@@ -281,36 +315,59 @@ public final class AgentSession {
     }
 
     /** Returns false if the session has ended. */
-    private boolean sendPicture(Pictures pictures) throws InterruptedException {
-        looked = pictures.state().revision();
+    private boolean sendRevision(Pictures seen) throws InterruptedException {
         if (!publisher.assigning()) {
+            looked = seen.state().revision();
             return true;
         }
+        if (computed.isPresent() && !publisher.changedSince(computed.get())) {
+            skip(seen.state());
+            return true;
+        }
+        Pictures latest;
         Optional<Assignments> news;
-        try {
-            news = nextAssignments(pictures);
+        try (var ticket = slots.request()) {
+            while (!ticket.await(untilNextCheck())) {
+                if (!open()) {
+                    return false;
+                }
+                sendHeartbeatIfDue();
+            }
+            // The longer the queue, the more revisions one update covers.
+            latest = publisher.pictures();
+            looked = latest.state().revision();
+            if (!publisher.assigning()) {
+                return true;
+            }
+            news = nextAssignments(latest);
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError thrown) {
             // No workload is to blame. The node keeps what it has and is reported as out of sync; the next revision
             // retries.
             record(Bug.of(thrown));
             return true;
         }
-        if (news.isPresent()) {
-            acknowledgements.sending(looked);
-            rest(pictures.state(), Duration.ZERO);
-            return send(ManagerMessage.newBuilder().setAssignments(news.get()).build());
+        if (!looked.equals(seen.state().revision()) && !sendStanding(latest)) {
+            return false;
         }
+        if (news.isEmpty()) {
+            skip(latest.state());
+            return true;
+        }
+        acknowledgements.sending(looked);
+        rest(latest.state(), PollIntervals.UPDATE_PACE, Duration.ZERO);
+        return send(ManagerMessage.newBuilder().setAssignments(news.get()).build());
+    }
+
+    /** Passes over a revision that changes nothing for the node. */
+    private void skip(ClusterState state) throws InterruptedException {
+        looked = state.revision();
         if (acknowledgements.skipped(looked).isPresent()) {
             loop.tell(new Message.RevisionApplied(node, looked));
         }
-        rest(pictures.state(), PollIntervals.IDLE);
-        return true;
+        rest(state, PollIntervals.CHECK_PACE, PollIntervals.IDLE);
     }
 
     private Optional<Assignments> nextAssignments(Pictures pictures) {
-        if (computed.isPresent() && !publisher.changedSince(computed.get())) {
-            return Optional.empty();
-        }
         computed = Optional.empty();
         var picture = pictures.picture(node);
         var news = assignments.next(picture, pictures.state());

@@ -1,6 +1,11 @@
 package io.stackctl.node.control.session;
 
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Table;
 import io.stackctl.node.limits.Limits;
+import io.stackctl.node.limits.NodeLimits;
+import io.stackctl.view.Pictures;
 import java.time.Duration;
 
 /**
@@ -17,12 +22,37 @@ final class HeartbeatInterval {
         this.before = heartbeat;
     }
 
+    /** Returns the interval for a node that supports the longer intervals of large clusters. */
+    static Duration scaled(Pictures pictures, NodeId node) {
+        var scaled = NodeLimits.heartbeat(pictures.state().nodes().size());
+        return scaled.equals(Limits.HEARTBEAT) || hasLeases(pictures, node) ? usual(pictures.state()) : scaled;
+    }
+
+    /** Returns the interval that every node supports. */
+    static Duration usual(ClusterState state) {
+        var fifth = state.settings().nodeDownAfter().dividedBy(Limits.HEARTBEATS_OF_DOWN_TIME);
+        return fifth.compareTo(Limits.HEARTBEAT) < 0 ? fifth : Limits.HEARTBEAT;
+    }
+
+    /** Heartbeats renew leases, which do not grow with the cluster. */
+    private static boolean hasLeases(Pictures pictures, NodeId node) {
+        return pictures.byNode()
+                .get(node)
+                .orElse(Table.empty())
+                .values()
+                .anyMatch(task -> task.spec().pace().lease().isPresent());
+    }
+
     synchronized void tell(Duration heartbeat) {
         if (!heartbeat.equals(told)) {
             before = told;
             told = heartbeat;
             toldAt = System.nanoTime();
         }
+    }
+
+    synchronized Duration current() {
+        return told;
     }
 
     /** Returns the silence after which the node counts as lost. */

@@ -2,11 +2,11 @@ package io.stackctl.node.control.session;
 
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
-import io.stackctl.node.control.loop.LoopLimits;
 import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.control.loop.ProbeResult;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.trust.PeerAddress;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 final class NodeProbe implements Runnable {
     private final NodeId node;
     private final PeerAddress address;
+    private final Duration interval;
     private final ControlLoop loop;
     private final BooleanSupplier moot;
 
@@ -26,9 +27,10 @@ final class NodeProbe implements Runnable {
      *
      * @param moot whether to stop, because the node is back or this manager is no longer responsible for it
      */
-    NodeProbe(NodeId node, PeerAddress address, ControlLoop loop, BooleanSupplier moot) {
+    NodeProbe(NodeId node, PeerAddress address, Duration interval, ControlLoop loop, BooleanSupplier moot) {
         this.node = node;
         this.address = address;
+        this.interval = interval;
         this.loop = loop;
         this.moot = moot;
     }
@@ -39,7 +41,7 @@ final class NodeProbe implements Runnable {
         try {
             while (!moot.getAsBoolean() && System.nanoTime() - end < 0) {
                 loop.tell(new Message.Probed(node, ProbeResult.on(address)));
-                TimeUnit.NANOSECONDS.sleep(LoopLimits.PROBE.toNanos());
+                TimeUnit.NANOSECONDS.sleep(interval.toNanos());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -5,6 +5,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.LoopLimits;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.trust.PeerAddress;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -69,8 +70,9 @@ final class NodeProber implements AutoCloseable {
     }
 
     private void probe(Node node) {
+        var interval = NodeLimits.heartbeat(publisher.state().nodes().size());
         PeerAddress.parse(node.status().address())
-                .map(address -> new NodeProbe(node.id(), address, loop, () -> moot(node.id())))
+                .map(address -> new NodeProbe(node.id(), address, interval, loop, () -> moot(node.id())))
                 .ifPresent(
                         probe -> Thread.ofVirtual().name("probe-" + node.id()).start(probe));
     }

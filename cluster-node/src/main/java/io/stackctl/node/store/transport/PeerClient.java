@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 /** Sends one Raft node's calls to its peers. */
 final class PeerClient implements RpcClient {
+    private final TransportOptions options;
     private final String self;
     private final PeerChannels channels;
     private final SnapshotTransit transit;
@@ -46,6 +47,7 @@ final class PeerClient implements RpcClient {
     private volatile boolean closed;
 
     PeerClient(TransportOptions options) {
+        this.options = options;
         this.self = options.self();
         this.channels = options.channels();
         this.transit = options.transit();
@@ -163,8 +165,14 @@ final class PeerClient implements RpcClient {
         if (Call.ordered(request)) {
             append(peer, channel, envelope, waiter, limit);
         } else {
-            new UnaryCall(request, transit).start(channel, envelope.build(), waiter, limit);
+            new UnaryCall(request, transit).start(channel, envelope.build(), waiter, deadline(request, limit));
         }
+    }
+
+    /** jraft's replicators keep the election timeout that they started with, and give heartbeats half of it. */
+    private Duration deadline(Object request, Duration limit) {
+        var half = Duration.ofMillis(options.getElectionTimeoutMs() / 2);
+        return Call.of(request) == Call.APPEND_ENTRIES && half.compareTo(limit) > 0 ? half : limit;
     }
 
     private void append(

@@ -238,6 +238,7 @@ class NodeLivenessTest {
 
         liveness.joined(NODE, 1, at(2));
         liveness.parted(NODE, 1, Optional.empty(), at(10));
-        assertDownAt(large, 15);
+        // Five of the 4 s heartbeats of a cluster of this size.
+        assertDownAt(large, 30);
     }
 }

@@ -19,10 +19,12 @@ import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.NamedContentMessage;
 import io.stackctl.wire.proto.ResolveImageMessage;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +99,50 @@ final class AgentSessionTest {
         var session = world.session(new Outbox<>(new Peer(2)), true);
         var thread = Thread.ofVirtual().start(session::run);
         assertThat(thread.join(ControlPlaneFixture.LIMIT)).isTrue();
+    }
+
+    @Test
+    void aSessionThatWaitsForASlotSendsHeartbeatsAndThenTheLatestState() {
+        var slots = new AssignmentSlots(1);
+        var peer = new Peer(Integer.MAX_VALUE);
+        var session = world.session(new Outbox<>(peer), true, slots);
+        var thread = Thread.ofVirtual().unstarted(session::run);
+        try (var _ = slots.request()) {
+            thread.start();
+            awaitMessage(session, peer, ManagerMessage::hasHeartbeat);
+            deploy(ByteString.copyFromUtf8("small"));
+            assertThat(peer.taken).noneMatch(ManagerMessage::hasAssignments);
+        }
+        var first = awaitMessage(session, peer, ManagerMessage::hasAssignments);
+        session.end();
+        thread.interrupt();
+
+        assertThat(first.getAssignments().getTasksCount()).isOne();
+    }
+
+    @Test
+    void aSessionThatEndsWhileWaitingGivesUpItsPlace() throws Exception {
+        var slots = new AssignmentSlots(1);
+        var peer = new Peer(Integer.MAX_VALUE);
+        var session = world.session(new Outbox<>(peer), true, slots);
+        try (var _ = slots.request()) {
+            var thread = Thread.ofVirtual().start(session::run);
+            awaitMessage(session, peer, ManagerMessage::hasHeartbeat);
+            session.end();
+            assertThat(thread.join(ControlPlaneFixture.LIMIT)).isTrue();
+        }
+        try (var next = slots.request();
+                var another = slots.request()) {
+            assertThat(next.await(Duration.ZERO)).isTrue();
+            assertThat(another.await(Duration.ZERO)).isFalse();
+        }
+    }
+
+    private static ManagerMessage awaitMessage(AgentSession session, Peer peer, Predicate<ManagerMessage> wanted) {
+        return Await.value("a message", ControlPlaneFixture.LIMIT, () -> {
+            session.heard();
+            return peer.taken.stream().filter(wanted).findFirst();
+        });
     }
 
     @Test

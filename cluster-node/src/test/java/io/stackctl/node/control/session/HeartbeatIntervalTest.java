@@ -2,10 +2,45 @@ package io.stackctl.node.control.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Table;
+import io.stackctl.cluster.TaskKey;
+import io.stackctl.fixtures.AssignmentBuilder;
+import io.stackctl.fixtures.LargeCluster;
+import io.stackctl.node.limits.Limits;
+import io.stackctl.spec.Lease;
+import io.stackctl.view.Pictures;
+import io.stackctl.view.TaskAssignment;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HeartbeatIntervalTest {
+    private static final NodeId NODE = LargeCluster.nodeId(0);
+
+    private static Pictures cluster(int nodes) {
+        return Pictures.of(new LargeCluster(nodes, 0, 0, 0, 0).state());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"499, 1", "500, 2", "1499, 3", "2500, 4"})
+    void theIntervalGrowsWithTheCluster(int nodes, int seconds) {
+        assertThat(HeartbeatInterval.scaled(cluster(nodes), NODE)).isEqualTo(Duration.ofSeconds(seconds));
+    }
+
+    @Test
+    void onlyTheNodeOfALeasedTaskKeepsTheShortInterval() {
+        var task = AssignmentBuilder.task("leased").lease(Lease.LEAST).build();
+        var placed = Table.<NodeId, Table<TaskKey, TaskAssignment>>empty()
+                .with(NODE, Table.<TaskKey, TaskAssignment>empty().with(task.key(), task));
+        var idle = cluster(2_000);
+        var pictures = new Pictures(idle.state(), placed, idle.names(), idle.frontends(), idle.common());
+
+        assertThat(HeartbeatInterval.scaled(pictures, NODE)).isEqualTo(Limits.HEARTBEAT);
+        assertThat(HeartbeatInterval.scaled(pictures, LargeCluster.nodeId(1))).isEqualTo(Duration.ofSeconds(4));
+    }
+
     @Test
     void aShorterHeartbeatCountsOnlyWhenTheNodeCanHaveHeardOfIt() {
         var pace = new HeartbeatInterval(Duration.ofHours(1));

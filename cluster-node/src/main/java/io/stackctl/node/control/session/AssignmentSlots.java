@@ -1,0 +1,65 @@
+package io.stackctl.node.control.session;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/*
+ * Virtual threads are not preempted. If every session computed its update after a large transaction, heartbeats and
+ * Raft's calls would wait behind all of them. Unlike a semaphore, a ticket keeps its place while its session sends a
+ * heartbeat.
+ */
+/** Limits how many sessions compute an update at once. The others wait in order. */
+public final class AssignmentSlots {
+    private final Deque<Ticket> waiting = new ArrayDeque<>();
+    private int free;
+
+    AssignmentSlots(int slots) {
+        this.free = slots;
+    }
+
+    /** Leaves half of the processors to the rest of the manager. */
+    public static AssignmentSlots forThisHost() {
+        return new AssignmentSlots(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+    }
+
+    /** A place in the queue, and later a slot. Closing it gives up either. */
+    final class Ticket implements AutoCloseable {
+        private final CountDownLatch granted = new CountDownLatch(1);
+
+        /** Returns whether the ticket has a slot. */
+        boolean await(Duration limit) throws InterruptedException {
+            return granted.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        public void close() {
+            release(this);
+        }
+    }
+
+    synchronized Ticket request() {
+        var ticket = new Ticket();
+        waiting.addLast(ticket);
+        grant();
+        return ticket;
+    }
+
+    private synchronized void release(Ticket ticket) {
+        if (ticket.granted.getCount() == 0) {
+            free++;
+            grant();
+        } else {
+            waiting.remove(ticket);
+        }
+    }
+
+    private void grant() {
+        while (free > 0 && !waiting.isEmpty()) {
+            free--;
+            waiting.removeFirst().granted.countDown();
+        }
+    }
+}

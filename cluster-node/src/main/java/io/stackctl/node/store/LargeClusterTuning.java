@@ -1,0 +1,81 @@
+package io.stackctl.node.store;
+
+import com.alipay.sofa.jraft.Node;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.node.store.transport.PeerChannels;
+import io.stackctl.node.store.transport.RaftLimits;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
+
+/*
+ * A leader change in a large cluster makes every node reconnect, so a needless one costs more than a late one. This
+ * runs on its own thread because jraft takes its node's lock to change the timeout.
+ */
+/** Adapts the election timeout to the number of nodes, and keeps the managers of a large cluster connected. */
+final class LargeClusterTuning implements Runnable {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** The election timeout grows by its initial value for each this many nodes, because larger states mean longer pauses. */
+    private static final int NODES_PER_STEP = 100;
+
+    /** The election timeout is at most 1/n of every lease, so that losing the leader stops no task. */
+    private static final int LEASE_SHARE = 8;
+
+    private final Node node;
+    private final Quorum quorum;
+    private final PeerChannels channels;
+    private final Supplier<ClusterState> state;
+
+    LargeClusterTuning(Node node, Quorum quorum, PeerChannels channels, Supplier<ClusterState> state) {
+        this.node = node;
+        this.quorum = quorum;
+        this.channels = channels;
+        this.state = state;
+    }
+
+    @Override
+    public void run() {
+        var current = RaftLimits.ELECTION_TIMEOUT;
+        try {
+            while (true) {
+                var wanted = electionTimeout(state.get());
+                if (!wanted.equals(current)) {
+                    node.resetElectionTimeoutMs((int) wanted.toMillis());
+                    current = wanted;
+                }
+                if (!wanted.equals(RaftLimits.ELECTION_TIMEOUT)) {
+                    connectToVoters();
+                }
+                TimeUnit.NANOSECONDS.sleep(INTERVAL.toNanos());
+            }
+        } catch (InterruptedException _) {
+            // The store is closing.
+        }
+    }
+
+    static Duration electionTimeout(ClusterState state) {
+        int factor =
+                Math.min(RaftLimits.LONGEST_ELECTION_FACTOR, 1 + state.nodes().size() / NODES_PER_STEP);
+        if (factor == 1) {
+            return RaftLimits.ELECTION_TIMEOUT;
+        }
+        return state.specs()
+                .values()
+                .flatMap(spec -> spec.pace().lease().stream())
+                .map(lease -> lease.time().dividedBy(LEASE_SHARE))
+                .reduce(RaftLimits.ELECTION_TIMEOUT.multipliedBy(factor), BinaryOperator.minBy(Duration::compareTo));
+    }
+
+    /** Otherwise followers first connect to each other for an election, in competition with every node's handshake. */
+    private void connectToVoters() {
+        var self = Peer.of(node.getNodeId().getPeerId());
+        for (var voter : quorum.voters()) {
+            if (!voter.equals(self)) {
+                channels.to(voter.node()).ifPresent(channel -> channel.getState(true));
+                channels.urgentlyTo(voter.node()).ifPresent(channel -> channel.getState(true));
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.stackctl.node.trust;
+
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.grpc.ServerTransportFilter;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/*
+ * After a leader change every node connects at once. Unlimited handshakes would delay Raft until the new leader is
+ * deposed too, and each would finish after its client has given up. Serving the newest connection first means that the
+ * handshakes that do run are those whose clients are still waiting.
+ */
+/** A handler for the listening socket that limits the concurrent TLS handshakes. Other connections wait, newest first. */
+final class HandshakeQueue extends ChannelInboundHandlerAdapter {
+    private final int slots;
+    private final Duration slotTime;
+
+    /** Completes when the connection from that address no longer needs its slot. */
+    private final Map<SocketAddress, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+
+    /** Used only on the listening socket's event loop. */
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+
+    private int taken;
+
+    /** {@code since} is a {@link System#nanoTime} value. */
+    private record Waiting(Channel connection, long since) {
+        /** The connection has no event loop yet, which an ordinary close requires. */
+        void drop() {
+            connection.unsafe().closeForcibly();
+        }
+    }
+
+    /** A handshake that takes longer than {@code slotTime} continues without its slot, so silent clients cannot block the port. */
+    HandshakeQueue(int slots, Duration slotTime) {
+        this.slots = slots;
+        this.slotTime = slotTime;
+    }
+
+    /** Returns the filter through which the gRPC server reports finished handshakes. */
+    ServerTransportFilter completions() {
+        return new ServerTransportFilter() {
+            @Override
+            public Attributes transportReady(Attributes attributes) {
+                Optional.ofNullable(attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
+                        .map(running::get)
+                        .ifPresent(done -> done.complete(null));
+                return attributes;
+            }
+        };
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (message instanceof Channel connection) {
+            waiting.addLast(new Waiting(connection, System.nanoTime()));
+            admit(context);
+        } else {
+            context.fireChannelRead(message);
+        }
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        waiting.forEach(Waiting::drop);
+        waiting.clear();
+    }
+
+    private void admit(ChannelHandlerContext context) {
+        while (waiting.size() > TrustLimits.HANDSHAKES_WAITING || oldestHasExpired()) {
+            waiting.removeFirst().drop();
+        }
+        while (taken < slots && !waiting.isEmpty()) {
+            start(context, waiting.removeLast().connection());
+        }
+    }
+
+    /** An agent has given up by then. */
+    private boolean oldestHasExpired() {
+        return !waiting.isEmpty() && System.nanoTime() - waiting.getFirst().since() > TrustLimits.DIAL.toNanos();
+    }
+
+    private void start(ChannelHandlerContext context, Channel connection) {
+        taken++;
+        var done = new CompletableFuture<Void>();
+        var address = Optional.ofNullable(connection.remoteAddress());
+        address.ifPresent(from -> running.put(from, done));
+        var timeout = context.executor().schedule(() -> done.complete(null), slotTime.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = done.thenRunAsync(
+                () -> {
+                    timeout.cancel(false);
+                    address.ifPresent(from -> running.remove(from, done));
+                    taken--;
+                    admit(context);
+                },
+                context.executor());
+        var _ = connection.closeFuture().addListener(_ -> done.complete(null));
+        context.fireChannelRead(connection);
+    }
+}
