@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,7 +71,7 @@ class ImageStoresTest {
     }
 
     private void travel(String name, TestEngine client, TestEngine node) throws Exception {
-        var foreign = images(node);
+        var foreign = images(node).orElseThrow();
         try (var cluster = Installation.founded(root, node.host())) {
             commit(client, name, name + " one");
             var first = push(cluster, client, name);
@@ -99,8 +100,9 @@ class ImageStoresTest {
 
             good(cluster.ask("rm", "shop"));
             good(cluster.ask("image", "rm", name));
+            // Engine 26's containerd store cannot list its images while one is being removed.
             Await.until(
-                    "only the other images are left", LIMIT, () -> images(node).equals(foreign));
+                    "only the other images are left", LIMIT, () -> images(node).equals(Optional.of(foreign)));
         }
     }
 
@@ -148,12 +150,10 @@ class ImageStoresTest {
         return docker(node).good("exec", docker(node).good("ps", "--quiet"), "cat", "/version");
     }
 
-    private static List<String> images(TestEngine engine) {
-        return docker(engine)
-                .good("image", "ls", "--format", "{{.Repository}}:{{.Tag}}")
-                .lines()
-                .sorted()
-                .toList();
+    /** Returns empty if the engine fails to list them. */
+    private static Optional<List<String>> images(TestEngine engine) {
+        var listing = docker(engine).run("image", "ls", "--format", "{{.Repository}}:{{.Tag}}");
+        return listing.code() == 0 ? Optional.of(listing.text().lines().sorted().toList()) : Optional.empty();
     }
 
     private static Installation.Ended good(Installation.Ended ended) {
