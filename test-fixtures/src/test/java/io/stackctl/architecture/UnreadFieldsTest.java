@@ -37,7 +37,6 @@ class UnreadFieldsTest {
      * up through the services attached to them.
      */
     private static final List<String> READ_OTHERWISE = List.of(
-            "Lease.time",
             "NamedPipe.target",
             "Rollout.order",
             "StackSpec.externalNetworks",
