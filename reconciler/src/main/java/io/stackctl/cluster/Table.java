@@ -28,14 +28,16 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
     /** Compared by identity: two trees that share a row share its whole subtree. */
     private static final class Row<K, V> {
         final K key;
+        final long prefix;
         final V value;
         final int height;
         final int size;
         final @Nullable Row<K, V> left;
         final @Nullable Row<K, V> right;
 
-        Row(K key, V value, int height, int size, @Nullable Row<K, V> left, @Nullable Row<K, V> right) {
+        Row(K key, long prefix, V value, int height, int size, @Nullable Row<K, V> left, @Nullable Row<K, V> right) {
             this.key = key;
+            this.prefix = prefix;
             this.value = value;
             this.height = height;
             this.size = size;
@@ -69,9 +71,10 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
     }
 
     public Optional<V> get(K key) {
+        long prefix = KeyPrefix.of(key);
         var row = root;
         while (row != null) {
-            int order = key.compareTo(row.key);
+            int order = compare(key, prefix, row);
             if (order == 0) {
                 return Optional.of(row.value);
             }
@@ -80,13 +83,17 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         return Optional.empty();
     }
 
+    private static <K extends Comparable<K>> int compare(K key, long prefix, Row<K, ?> row) {
+        return prefix != row.prefix ? Long.compare(prefix, row.prefix) : key.compareTo(row.key);
+    }
+
     public boolean contains(K key) {
         return get(key).isPresent();
     }
 
     /** Returns a table with the row added or replaced, or this table if it already holds the identical object. */
     public Table<K, V> with(K key, V value) {
-        var next = put(root, key, Objects.requireNonNull(value));
+        var next = put(root, key, KeyPrefix.of(key), Objects.requireNonNull(value));
         if (next == root) {
             return this;
         }
@@ -248,20 +255,21 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
 
     // Identity comparison is cheap and safe: an equal but distinct object is simply stored again.
     @SuppressWarnings("ReferenceEquality")
-    private static <K extends Comparable<K>, V> @Nullable Row<K, V> put(@Nullable Row<K, V> row, K key, V value) {
+    private static <K extends Comparable<K>, V> @Nullable Row<K, V> put(
+            @Nullable Row<K, V> row, K key, long prefix, V value) {
         if (row == null) {
-            return new Row<>(key, value, 1, 1, null, null);
+            return new Row<>(key, prefix, value, 1, 1, null, null);
         }
-        int order = key.compareTo(row.key);
+        int order = compare(key, prefix, row);
         if (order == 0) {
-            return row.value == value ? row : new Row<>(key, value, row.height, row.size, row.left, row.right);
+            return row.value == value ? row : new Row<>(key, prefix, value, row.height, row.size, row.left, row.right);
         }
         if (order < 0) {
-            var left = put(row.left, key, value);
-            return left == row.left ? row : balanced(row.key, row.value, left, row.right);
+            var left = put(row.left, key, prefix, value);
+            return left == row.left ? row : balanced(row, left, row.right);
         }
-        var right = put(row.right, key, value);
-        return right == row.right ? row : balanced(row.key, row.value, row.left, right);
+        var right = put(row.right, key, prefix, value);
+        return right == row.right ? row : balanced(row, row.left, right);
     }
 
     private static <K extends Comparable<K>, V> @Nullable Row<K, V> remove(@Nullable Row<K, V> row, K key) {
@@ -271,11 +279,11 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         int order = key.compareTo(row.key);
         if (order < 0) {
             var left = remove(row.left, key);
-            return left == row.left ? row : balanced(row.key, row.value, left, row.right);
+            return left == row.left ? row : balanced(row, left, row.right);
         }
         if (order > 0) {
             var right = remove(row.right, key);
-            return right == row.right ? row : balanced(row.key, row.value, row.left, right);
+            return right == row.right ? row : balanced(row, row.left, right);
         }
         if (row.left == null) {
             return row.right;
@@ -284,7 +292,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
             return row.left;
         }
         var successor = first(row.right);
-        return balanced(successor.key, successor.value, row.left, remove(row.right, successor.key));
+        return balanced(successor, row.left, remove(row.right, successor.key));
     }
 
     private static <K, V> Row<K, V> first(Row<K, V> row) {
@@ -295,36 +303,35 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         return at;
     }
 
-    private static <K, V> Row<K, V> balanced(K key, V value, @Nullable Row<K, V> left, @Nullable Row<K, V> right) {
+    private static <K, V> Row<K, V> balanced(Row<K, V> entry, @Nullable Row<K, V> left, @Nullable Row<K, V> right) {
         int lean = height(left) - height(right);
         if (lean > 1 && left != null) {
             if (height(left.left) >= height(left.right) || left.right == null) {
-                return row(left.key, left.value, left.left, row(key, value, left.right, right));
+                return row(left, left.left, row(entry, left.right, right));
             }
             var top = left.right;
-            return row(
-                    top.key,
-                    top.value,
-                    row(left.key, left.value, left.left, top.left),
-                    row(key, value, top.right, right));
+            return row(top, row(left, left.left, top.left), row(entry, top.right, right));
         }
         if (lean < -1 && right != null) {
             if (height(right.right) >= height(right.left) || right.left == null) {
-                return row(right.key, right.value, row(key, value, left, right.left), right.right);
+                return row(right, row(entry, left, right.left), right.right);
             }
             var top = right.left;
-            return row(
-                    top.key,
-                    top.value,
-                    row(key, value, left, top.left),
-                    row(right.key, right.value, top.right, right.right));
+            return row(top, row(entry, left, top.left), row(right, top.right, right.right));
         }
-        return row(key, value, left, right);
+        return row(entry, left, right);
     }
 
-    private static <K, V> Row<K, V> row(K key, V value, @Nullable Row<K, V> left, @Nullable Row<K, V> right) {
+    /** Copies the key and value of {@code entry} to a row with other children. */
+    private static <K, V> Row<K, V> row(Row<K, V> entry, @Nullable Row<K, V> left, @Nullable Row<K, V> right) {
         return new Row<>(
-                key, value, 1 + Math.max(height(left), height(right)), 1 + size(left) + size(right), left, right);
+                entry.key,
+                entry.prefix,
+                entry.value,
+                1 + Math.max(height(left), height(right)),
+                1 + size(left) + size(right),
+                left,
+                right);
     }
 
     private static int height(@Nullable Row<?, ?> row) {
