@@ -37,6 +37,7 @@ public record ClusterState(
         Table<String, StoredImage> images) {
 
     public ClusterState {
+        networks = networks.indexed(NetworkIndex.NETWORKS);
         secrets = secrets.indexed(ContentIndex.SECRETS);
         configs = configs.indexed(ContentIndex.CONFIGS);
     }

@@ -1,13 +1,14 @@
 package io.stackctl.cluster;
 
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Queries over a state's secrets and configs whose cost does not grow with their number. */
 public final class ContentIndex {
     static final TableIndex.Definition<StoredSecret> SECRETS = new TableIndex.Definition<>(
-            StoredSecret::name, secret -> secret.sealed().size());
+            secret -> List.of(secret.name()), secret -> secret.sealed().size());
     static final TableIndex.Definition<StoredConfig> CONFIGS = new TableIndex.Definition<>(
-            StoredConfig::name, config -> config.content().size());
+            config -> List.of(config.name()), config -> config.content().size());
 
     private ContentIndex() {}
 

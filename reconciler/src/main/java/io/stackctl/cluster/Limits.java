@@ -7,6 +7,9 @@ public final class Limits {
     /** The maximum number of changes per tick. A tick that reaches it is followed immediately by another. */
     public static final int CHANGES_PER_TICK = 2_000;
 
+    /** The tasks that a leader examines per tick when more than that need attention. */
+    public static final int TASKS_PER_TICK = 6_000;
+
     /**
      * The maximum characters of agent-reported text in the tasks that one tick changes. Keeps the changes within one
      * transaction regardless of how the characters encode.

@@ -1,17 +1,18 @@
 package io.stackctl.cluster;
 
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** The rows of a {@link Table} by name, and their total size. Immutable, and updated with each change of the table. */
 final class TableIndex<K extends Comparable<K>, V> {
-    /** How to read a row's name, which need not be unique, and its size. Compared by identity. */
+    /** How to read a row's names, which need not be unique, and its size. Compared by identity. */
     static final class Definition<V> {
-        private final Function<V, String> name;
+        private final Function<V, List<String>> names;
         private final ToLongFunction<V> size;
 
-        Definition(Function<V, String> name, ToLongFunction<V> size) {
-            this.name = name;
+        Definition(Function<V, List<String>> names, ToLongFunction<V> size) {
+            this.names = names;
             this.size = size;
         }
     }
@@ -44,20 +45,20 @@ final class TableIndex<K extends Comparable<K>, V> {
 
     /** The key must not be in the index. */
     TableIndex<K, V> with(K key, V row) {
-        var name = definition.name.apply(row);
-        return new TableIndex<>(
-                definition,
-                byName.with(name, named(name).with(key, row)),
-                totalSize + definition.size.applyAsLong(row));
+        var next = byName;
+        for (var name : definition.names.apply(row)) {
+            next = next.with(name, named(name).with(key, row));
+        }
+        return new TableIndex<>(definition, next, totalSize + definition.size.applyAsLong(row));
     }
 
     /** Pass the row as it was when it was added. */
     TableIndex<K, V> without(K key, V row) {
-        var name = definition.name.apply(row);
-        var rest = named(name).without(key);
-        return new TableIndex<>(
-                definition,
-                rest.isEmpty() ? byName.without(name) : byName.with(name, rest),
-                totalSize - definition.size.applyAsLong(row));
+        var next = byName;
+        for (var name : definition.names.apply(row)) {
+            var rest = named(name).without(key);
+            next = rest.isEmpty() ? next.without(name) : next.with(name, rest);
+        }
+        return new TableIndex<>(definition, next, totalSize - definition.size.applyAsLong(row));
     }
 }

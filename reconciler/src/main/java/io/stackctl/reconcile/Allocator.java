@@ -37,7 +37,7 @@ final class Allocator implements Stage {
         }
         if (!needy.isEmpty()) {
             draft.addresses().learn(draft.state(), networks(draft, needy));
-            needy.forEach(it -> serve(draft, it.service(), it.task()));
+            needy.stream().takeWhile(_ -> !draft.full()).forEach(it -> serve(draft, it.service(), it.task()));
         }
         VirtualIpAllocator.give(draft);
     }

@@ -56,7 +56,7 @@ final class Draft {
         this.observed = observed;
         this.ids = ids;
         this.agenda = agenda;
-        this.networks = new NetworkNames(this, state);
+        this.networks = new NetworkNames(this);
         this.volumes = new VolumeScheduler(state);
     }
 
@@ -154,8 +154,11 @@ final class Draft {
         return sweepsAgain;
     }
 
-    /** The services to examine, including the changes of earlier stages. */
+    /** The services to examine, including the changes of earlier stages. None once the tick has no room for changes. */
     List<Service> services() {
+        if (exhausted()) {
+            return List.of();
+        }
         var services = new ArrayList<Service>(agenda.awake().size());
         for (var id : agenda.awake()) {
             state.services().get(id).ifPresent(services::add);
@@ -294,6 +297,11 @@ final class Draft {
 
     boolean full() {
         return full;
+    }
+
+    /** Whether further work can be left to the next tick: this one is full, and has made progress. */
+    boolean exhausted() {
+        return full && edits.size() > 0;
     }
 
     boolean touched(ServiceId service) {

@@ -1,6 +1,7 @@
 package io.stackctl.reconcile;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
@@ -11,10 +12,12 @@ import io.stackctl.cluster.Table;
 import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.Workload;
+import io.stackctl.volume.VolumeMount;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,15 +27,15 @@ import java.util.function.Function;
 
 /*
  * A tick is a function of its inputs, so a service that needed nothing in the last tick needs nothing now if its inputs
- * are the same objects. Its inputs are the service, its tasks, the nodes, the settings, its stack and, if it depends
- * on them, the nodes' applied revisions and the time. A spec never changes under its key. A service that waits for
- * anything else, such as capacity, is examined in every tick. Comparing by identity is safe: at worst, an equal but
- * distinct object is examined again. Services and their tasks are both in ID order and are iterated together, so a tick
- * over 10,000 sleeping services needs no lookups.
+ * are the same objects. Its inputs are the service, its tasks, their nodes (all nodes for a global service), the
+ * settings, its stack and, if it depends on them, the nodes' applied revisions and the time. A spec never changes under
+ * its key. A service that waits for anything else, such as capacity, is examined in every tick. Comparing by identity
+ * is safe: at worst, an equal but distinct object is examined again. Services and their tasks are both in ID order and
+ * are iterated together, so a tick over 10,000 sleeping services needs no lookups.
  */
 /**
- * A cache that a leader keeps between ticks to skip unchanged services. It is not state: an empty memo produces the
- * same changes, only more slowly. Each new leader starts with an empty memo. Not thread-safe.
+ * A cache that a leader keeps between ticks to skip unchanged services. It is not state: an empty memo leads to the
+ * same result, only more slowly. Each new leader starts with an empty memo. Not thread-safe.
  */
 public final class Memo {
     /**
@@ -54,11 +57,33 @@ public final class Memo {
     private Optional<Instant> sweepAt = Optional.empty();
     private SortedSet<Workload> skipped = Collections.emptySortedSet();
 
-    /** Creates an empty memo. The first tick that uses it examines everything. */
-    public Memo() {}
+    private final Optional<Rounds> rounds;
 
-    /** Returns the work for this tick, and keeps only the services that are still asleep in the memo. */
+    /** Creates an empty memo. The first tick that uses it examines everything. */
+    public Memo() {
+        this.rounds = Optional.empty();
+    }
+
+    /**
+     * Creates a memo that also limits every tick but the first to services with about this many tasks. The other services
+     * are left for the following ticks, so their changes come later than without a memo.
+     */
+    public Memo(int tasksPerTick) {
+        if (tasksPerTick < 1) {
+            throw new IllegalArgumentException("a tick must examine at least one task: " + tasksPerTick);
+        }
+        this.rounds = Optional.of(new Rounds(tasksPerTick));
+    }
+
+    /** Returns the work for this tick, without that of skipped workloads. */
     Agenda agenda(ClusterState state, Observed observed) {
+        boolean first = looked.isEmpty();
+        var whole = allWork(state, observed).without(observed.skipped(), state);
+        return first || rounds.isEmpty() ? whole : rounds.get().next(whole, state, observed);
+    }
+
+    /** Keeps only the services that are still asleep in the memo. */
+    private Agenda allWork(ClusterState state, Observed observed) {
         if (!skipped.equals(observed.skipped())) {
             // The last sweep did not cover the workloads that were skipped then.
             skipped = observed.skipped();
@@ -89,6 +114,7 @@ public final class Memo {
         }
         var followed = NodeSyncProgress.of(state, observed).followed();
         var restated = changedStacks(looked.orElseThrow(), state);
+        var changedNodes = changedNodes(looked.orElseThrow(), state);
         var awake = new ArrayList<ServiceId>();
         var sleeping = new ArrayList<Quiet>(quiet.size());
         var wakeAt = Optional.<Instant>empty();
@@ -102,7 +128,8 @@ public final class Memo {
             }
             if (next < quiet.size()
                     && sleeps(quiet.get(next), service, own, followed, observed.now())
-                    && service.stack().filter(restated::contains).isEmpty()) {
+                    && service.stack().filter(restated::contains).isEmpty()
+                    && !dependsOnAny(changedNodes, state, service, own)) {
                 sleeping.add(quiet.get(next));
                 wakeAt = WakeConditions.earliest(wakeAt, quiet.get(next).wakeAt());
                 follows |= quiet.get(next).followed().isPresent();
@@ -122,6 +149,7 @@ public final class Memo {
     private boolean allSleep(AllQuiet all, ClusterState state, Observed observed) {
         var before = looked.orElseThrow();
         return before.services() == state.services()
+                && before.nodes() == state.nodes()
                 && before.tasks() == state.tasks()
                 && before.stacks() == state.stacks()
                 && all.wakeAt().map(observed.now()::isBefore).orElse(true)
@@ -129,6 +157,27 @@ public final class Memo {
                         .map(known -> known.equals(
                                 NodeSyncProgress.of(state, observed).followed()))
                         .orElse(true);
+    }
+
+    private static Set<NodeId> changedNodes(ClusterState before, ClusterState now) {
+        var changed = new LinkedHashSet<NodeId>();
+        before.nodes().forEachChange(now.nodes(), (id, _) -> changed.add(id), changed::add);
+        return changed;
+    }
+
+    /** Volumes can be on any node, so a service that has some depends on all nodes, as a global service does. */
+    private static boolean dependsOnAny(
+            Set<NodeId> nodes, ClusterState state, Service service, Table<TaskId, Task> tasks) {
+        if (nodes.isEmpty()) {
+            return false;
+        }
+        // A quarantined service may have lost its spec.
+        return state.specs()
+                        .get(service.spec())
+                        .map(spec -> spec.mode().onEachNode() || VolumeMount.any(spec))
+                        .orElse(true)
+                || tasks.values()
+                        .anyMatch(task -> task.node().filter(nodes::contains).isPresent());
     }
 
     private static Set<StackId> changedStacks(ClusterState before, ClusterState now) {
@@ -148,14 +197,13 @@ public final class Memo {
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
     private static boolean sameSurroundings(ClusterState before, ClusterState now) {
-        return before.nodes() == now.nodes()
-                && before.settings().equalsExceptLastSubnet(now.settings())
-                && before.volumes() == now.volumes();
+        return before.settings().equalsExceptLastSubnet(now.settings()) && before.volumes() == now.volumes();
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
     private static boolean sameObjects(ClusterState before, ClusterState now) {
         return sameSurroundings(before, now)
+                && before.nodes() == now.nodes()
                 && before.settings() == now.settings()
                 && before.stacks() == now.stacks()
                 && before.services() == now.services()
@@ -184,6 +232,7 @@ public final class Memo {
     /** Records the services for which the finished draft had no work. */
     void learn(ClusterState state, Agenda agenda, Draft draft) {
         looked = Optional.of(state);
+        rounds.ifPresent(current -> current.finish(draft));
         if (agenda.sweeps()) {
             swept = draft.full() || draft.sweepsAgain() ? Optional.empty() : Optional.of(state);
             sweepAt = draft.wakes().ofCluster();

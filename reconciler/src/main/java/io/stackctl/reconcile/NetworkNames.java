@@ -1,11 +1,12 @@
 package io.stackctl.reconcile;
 
-import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.NetworkIndex;
 import io.stackctl.spec.NetworkAttachment;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Finds networks by name. Ignores networks that are being removed, because a new network may already have the same
@@ -13,19 +14,18 @@ import java.util.TreeMap;
  */
 final class NetworkNames {
     private final Draft draft;
-    private final TreeMap<String, NetworkId> ids = new TreeMap<>();
 
-    NetworkNames(Draft draft, ClusterState state) {
+    /** Most lookups repeat a few names. Only the last stage of a tick changes which network has a name. */
+    private final Map<String, Optional<NetworkId>> ids = new LinkedHashMap<>();
+
+    NetworkNames(Draft draft) {
         this.draft = draft;
-        for (var network : state.networks()) {
-            if (!network.removing()) {
-                ids.put(network.name(), network.id());
-            }
-        }
     }
 
     Optional<Network> find(String name) {
-        return Optional.ofNullable(ids.get(name)).flatMap(draft.state().networks()::get);
+        return ids.computeIfAbsent(
+                        name, _ -> NetworkIndex.named(draft.before(), name).map(Network::id))
+                .flatMap(draft.state().networks()::get);
     }
 
     /** Whether the attachment is to a node-local network, on which the cluster allocates no addresses. */

@@ -25,6 +25,8 @@ import java.util.function.Function;
  * already out of sync stays so until it catches up.
  */
 public final class NodeLag {
+    private static final int NODES_PER_STEP = 1_000;
+
     private final Function<NodeId, Optional<Revision>> applied;
     private final SortedMap<NodeId, Goal> goals = new TreeMap<>();
 
@@ -79,19 +81,29 @@ public final class NodeLag {
         return changes;
     }
 
+    /** Extends the node's deadline by a time in which the leader was too busy to send it an update. */
+    public void excuse(NodeId node, Duration delay) {
+        goals.computeIfPresent(
+                node,
+                (_, goal) -> goal.missed()
+                        ? goal
+                        : new Goal(goal.revision(), goal.left().plus(delay), goal.since(), goal.missedBefore()));
+    }
+
     /** When to call {@link #changes} again if no node reports earlier. {@code state} must be the newest state. */
     public Optional<Instant> wakeAt(ClusterState state, Instant now) {
         return state.nodes()
                 .values()
-                .flatMap(node -> due(node.id(), state.revision(), now).stream())
+                .flatMap(node -> due(node.id(), state, now).stream())
                 .min(Instant::compareTo);
     }
 
-    private Optional<Instant> due(NodeId node, Revision newest, Instant now) {
+    private Optional<Instant> due(NodeId node, ClusterState state, Instant now) {
+        var newest = state.revision();
         var goal = goals.get(node);
         if (goal == null
                 && applied.apply(node).filter(at -> at.compareTo(newest) < 0).isPresent()) {
-            goal = new Goal(newest, Limits.ACKNOWLEDGE_WITHIN, Optional.of(now), false);
+            goal = new Goal(newest, within(state), Optional.of(now), false);
             goals.put(node, goal);
         }
         return Optional.ofNullable(goal)
@@ -116,9 +128,14 @@ public final class NodeLag {
                 goals.remove(node.id());
             } else {
                 boolean missed = goal.map(Goal::missed).orElse(Lag.of(node) != Lag.NONE);
-                goals.put(node.id(), new Goal(state.revision(), Limits.ACKNOWLEDGE_WITHIN, Optional.of(now), missed));
+                goals.put(node.id(), new Goal(state.revision(), within(state), Optional.of(now), missed));
             }
         }
+    }
+
+    /** Updates and acknowledgements are batched more in a large cluster, and queue behind those of more nodes. */
+    private static Duration within(ClusterState state) {
+        return Limits.ACKNOWLEDGE_WITHIN.multipliedBy(1 + state.nodes().size() / NODES_PER_STEP);
     }
 
     private boolean late(Node node) {

@@ -18,6 +18,7 @@ import io.stackctl.volume.VolumeScheduler;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -123,8 +124,19 @@ final class Placer implements Stage {
         }
         var groups = new ArrayList<Group>();
         bySpec.forEach((spec, tasks) -> groups.add(Group.of(spec, loads.demand(spec), tasks)));
-        var placements = Scheduler.place(loads, groups);
-        services.values().forEach(candidate -> settle(draft, candidate, placements));
+        // One group at a time, so that a large backlog is not scheduled only to be discarded. Bound tasks go first.
+        groups.sort(
+                Comparator.comparing(group -> group.tasks().getFirst().bound().isEmpty()));
+        for (var group : groups) {
+            if (draft.full()) {
+                return;
+            }
+            var placements = Scheduler.place(loads, List.of(group));
+            group.tasks().stream()
+                    .map(Group.Wanted::task)
+                    .sorted()
+                    .forEach(key -> settle(draft, Objects.requireNonNull(services.get(key)), placements));
+        }
     }
 
     private static void placeAlone(Draft draft, NodeLoads loads, Candidate candidate) {

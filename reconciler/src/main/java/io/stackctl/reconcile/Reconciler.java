@@ -39,7 +39,7 @@ public final class Reconciler {
 
     /** Produces the same changes, but skips whatever {@code memo} knows to need no work. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Memo memo) {
-        var agenda = memo.agenda(state, observed).without(observed.skipped(), state);
+        var agenda = memo.agenda(state, observed);
         if (agenda.isEmpty()) {
             return new Tick(List.of(), agenda.wakeAt());
         }

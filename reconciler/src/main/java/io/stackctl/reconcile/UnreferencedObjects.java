@@ -12,6 +12,7 @@ import io.stackctl.cluster.StackId;
 import io.stackctl.spec.Ipv4Address;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -71,6 +72,9 @@ final class UnreferencedObjects {
     static void networks(Draft draft) {
         var inUse = new TreeSet<NetworkId>();
         boolean looked = false;
+        // Hashed, because there is about one gateway per task.
+        var nodes = new LinkedHashSet<NodeId>();
+        draft.state().nodes().forEach(node -> nodes.add(node.id()));
         for (var network : draft.state().networks()) {
             if (!draft.reconciles(network.stack())) {
                 continue;
@@ -88,7 +92,7 @@ final class UnreferencedObjects {
                 if (!inUse.contains(network.id()) && !(ownerLeft && wanted)) {
                     remove(draft, network.id());
                 }
-            } else {
+            } else if (!nodes.containsAll(network.gateways().keySet())) {
                 dropGateways(draft, network);
             }
         }
@@ -119,18 +123,11 @@ final class UnreferencedObjects {
     }
 
     private static void dropGateways(Draft draft, Network network) {
-        boolean stale = false;
-        for (var node : network.gateways().keySet()) {
-            stale |= !draft.state().nodes().contains(node);
-        }
-        if (stale) {
-            SortedMap<NodeId, Ipv4Address> left = new TreeMap<>(network.gateways());
-            left.keySet().removeIf(node -> !draft.state().nodes().contains(node));
-            var ranges = new TreeMap<>(network.ranges());
-            ranges.keySet().removeIf(node -> !draft.state().nodes().contains(node));
-            draft.put(new Change.PutNetwork(
-                    network.with(left, network.lastGiven()).withRanges(ranges)));
-        }
+        SortedMap<NodeId, Ipv4Address> left = new TreeMap<>(network.gateways());
+        left.keySet().removeIf(node -> !draft.state().nodes().contains(node));
+        var ranges = new TreeMap<>(network.ranges());
+        ranges.keySet().removeIf(node -> !draft.state().nodes().contains(node));
+        draft.put(new Change.PutNetwork(network.with(left, network.lastGiven()).withRanges(ranges)));
     }
 
     /** Deletes stacks that are being removed, with everything they own, once their last service is gone. */

@@ -1,13 +1,15 @@
 package io.stackctl.view;
 
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.NetworkIndex;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Table;
 import io.stackctl.spec.Ipv4Address;
-import io.stackctl.spec.NetworkAttachment;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,19 +20,39 @@ import java.util.TreeMap;
 final class NameTable {
     private NameTable() {}
 
-    /** {@code named}: collects the networks whose names changed. */
+    /** Finds the networks on which each of the services has names, in one pass for all of them. */
+    static SortedMap<ServiceId, List<NetworkId>> networksOf(
+            Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> all,
+            Collection<ServiceId> services) {
+        var found = new TreeMap<ServiceId, List<NetworkId>>();
+        services.forEach(id -> found.put(id, new ArrayList<>()));
+        if (!found.isEmpty()) {
+            all.forEach((network, table) ->
+                    table.forEach((id, _) -> Optional.ofNullable(found.get(id)).ifPresent(own -> own.add(network))));
+        }
+        return found;
+    }
+
+    /**
+     * Replaces the service's names.
+     *
+     * @param before the networks on which it has names in {@code all}
+     * @param named collects the networks whose names changed
+     */
     static Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> with(
             ClusterState state,
             Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> all,
             ServiceId id,
             Optional<Service> service,
+            List<NetworkId> before,
             boolean restated,
             SortedSet<NetworkId> named) {
         var own = new TreeMap<NetworkId, SortedMap<String, List<Ipv4Address>>>();
         service.filter(found -> !found.removing()).ifPresent(found -> {
             var spec = state.spec(found);
             for (var attachment : spec.networks()) {
-                networkNamed(state, attachment)
+                NetworkIndex.named(state, attachment.network())
+                        .map(Network::id)
                         .ifPresent(network -> own.put(
                                 network,
                                 ServiceDnsNames.of(
@@ -38,12 +60,7 @@ final class NameTable {
             }
         });
         var result = all;
-        var left = new ArrayList<NetworkId>();
-        all.forEach((network, table) -> {
-            if (table.contains(id) && !own.containsKey(network)) {
-                left.add(network);
-            }
-        });
+        var left = before.stream().filter(network -> !own.containsKey(network)).toList();
         for (var network : left) {
             result = result.with(network, all.get(network).orElseThrow().without(id));
             named.add(network);
@@ -57,14 +74,5 @@ final class NameTable {
             named.add(entry.getKey());
         }
         return result;
-    }
-
-    private static Optional<NetworkId> networkNamed(ClusterState state, NetworkAttachment attachment) {
-        for (var network : state.networks()) {
-            if (network.name().equals(attachment.network()) && !network.removing()) {
-                return Optional.of(network.id());
-            }
-        }
-        return Optional.empty();
     }
 }

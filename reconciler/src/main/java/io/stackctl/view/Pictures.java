@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.NetworkIndex;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
@@ -312,11 +313,9 @@ public record Pictures(
                 .isPresent();
         byNode.get(node).orElse(Table.empty()).forEach(tasks::put);
         var present = networksOf(tasks.values());
-        for (var network : state.networks()) {
-            if (network.ranges().containsKey(node) && !network.removing()) {
-                present.add(network.id());
-            }
-        }
+        NetworkIndex.withRanges(state)
+                .filter(network -> network.ranges().containsKey(node))
+                .forEach(network -> present.add(network.id()));
         for (var id : present) {
             Assignments.of(state, id, node).ifPresent(network -> {
                 networks.put(id, network);
@@ -380,13 +379,21 @@ public record Pictures(
         var allNames = names;
         var allFrontends = frontends;
         var named = new TreeSet<>(joined);
+        var namedOn = NameTable.networksOf(names, touched);
         for (var id : touched) {
             var service = state.services().get(id);
             var known = allNames;
             allNames = guard.attempt(
                     id,
                     () -> true,
-                    () -> NameTable.with(state, known, id, service, restated.contains(id), named),
+                    () -> NameTable.with(
+                            state,
+                            known,
+                            id,
+                            service,
+                            namedOn.getOrDefault(id, List.of()),
+                            restated.contains(id),
+                            named),
                     () -> known);
             var before = allFrontends.get(id).orElse(List.of());
             var own = service.map(found ->

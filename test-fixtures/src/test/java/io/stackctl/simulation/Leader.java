@@ -42,12 +42,13 @@ final class Leader {
     private final World world;
     private final Optional<PlantedBug> bug;
     private final boolean looksTwice;
+    private final int tasksPerTick;
     private final List<Report> reports = new ArrayList<>();
     private final List<Change> requests = new ArrayList<>();
     private final SortedMap<NodeId, Revision> applied = new TreeMap<>();
     private final SortedMap<NodeId, Instant> heard = new TreeMap<>();
     private Instant since = Instant.EPOCH;
-    private Memo memo = new Memo();
+    private Memo memo;
     private Optional<NodeLag> lag = Optional.empty();
     private int lastId;
     private Instant wakeAt = Instant.MAX;
@@ -57,10 +58,12 @@ final class Leader {
     private boolean losesNext;
 
     /** If {@code looksTwice} is set, each tick also runs without the memo, and the results are compared. */
-    Leader(World world, Optional<PlantedBug> bug, boolean looksTwice) {
+    Leader(World world, Optional<PlantedBug> bug, boolean looksTwice, int tasksPerTick) {
         this.world = world;
         this.bug = bug;
         this.looksTwice = looksTwice;
+        this.tasksPerTick = tasksPerTick;
+        this.memo = new Memo(tasksPerTick);
     }
 
     void report(NodeId node, TaskKey task, Phase phase) {
@@ -124,7 +127,7 @@ final class Leader {
         heard.clear();
         since = world.now;
         lag.ifPresent(_ -> watchLag());
-        memo = new Memo();
+        memo = new Memo(tasksPerTick);
         news = true;
         world.agents.values().forEach(agent -> world.after(world.between(100, 2_000), agent::announce));
     }
@@ -159,7 +162,9 @@ final class Leader {
             waiting.addAll(marks);
             draft = draft.with(marks);
         }
-        for (int i = 0; i < TICKS; i++) {
+        // A round has at most one tick per service. A tick without changes may continue a round, but not forever.
+        int parts = worksInRounds() ? draft.services().size() + 1 : 1;
+        for (int i = 0; i < TICKS * parts; i++) {
             var tick = tick(sees.apply(draft));
             waiting.addAll(tick.changes());
             if (!waiting.isEmpty()) {
@@ -167,7 +172,7 @@ final class Leader {
                 waiting.clear();
             }
             draft = world.state;
-            if (tick.changes().isEmpty()) {
+            if (tick.changes().isEmpty() && !(worksInRounds() && tick.wakeAt().equals(Optional.of(world.now)))) {
                 tick.wakeAt().ifPresent(this::wake);
                 lag.flatMap(known -> known.wakeAt(world.state, world.now))
                         .filter(wakeAt::isAfter)
@@ -176,6 +181,10 @@ final class Leader {
             }
         }
         throw new Violation("the tick does not settle: " + tick(draft).changes());
+    }
+
+    private boolean worksInRounds() {
+        return tasksPerTick < Limits.TASKS_PER_TICK;
     }
 
     private Optional<Task> heard(ClusterState draft, Report report) {

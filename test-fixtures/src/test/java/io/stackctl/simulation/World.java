@@ -6,6 +6,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.DataPath;
+import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
@@ -63,7 +64,9 @@ final class World {
         random = new SplittableRandom(seed);
         this.coverage = coverage;
         this.bug = bug;
-        leader = new Leader(this, bug, Math.floorMod(seed / 4, 6L) == 0);
+        long kind = Math.floorMod(seed / 4, 6L);
+        // A tiny limit makes the reconciler work in rounds, as it does with a large backlog.
+        leader = new Leader(this, bug, kind == 0, kind == 1 ? 3 : Limits.TASKS_PER_TICK);
         invariants = Invariants.of(seed);
     }
 
@@ -76,7 +79,7 @@ final class World {
         this.coverage = coverage;
         this.bug = Optional.empty();
         this.invariants = invariants;
-        leader = new Leader(this, bug, traced);
+        leader = new Leader(this, bug, traced, Limits.TASKS_PER_TICK);
         leader.traced = traced;
     }
 

@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.RequestId;
@@ -186,7 +187,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     private static TickSource reconciler() {
-        var memo = new Memo();
+        var memo = new Memo(Limits.TASKS_PER_TICK);
         var timetable = new CronTimetable();
         return (state, observed, ids) -> Reconciler.tick(state, observed.with(timetable), ids, memo);
     }

@@ -7,6 +7,7 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Desired;
+import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Phase;
@@ -102,7 +103,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 InstantSource.system(),
                 System::nanoTime,
                 () -> {
-                    var memo = new Memo();
+                    var memo = new Memo(Limits.TASKS_PER_TICK);
                     TickSource real = (state, observed, fresh) -> Reconciler.tick(state, observed, fresh, memo);
                     return planted.map(bugs -> bugs.apply(real)).orElse(real);
                 },

@@ -1,0 +1,39 @@
+package io.stackctl.cluster;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Queries over a state's networks whose cost does not grow with their number. */
+public final class NetworkIndex {
+    /** The group of the networks that have ranges. It has no prefix, so it cannot collide with a name. */
+    private static final String WITH_RANGES = "";
+
+    static final TableIndex.Definition<Network> NETWORKS = new TableIndex.Definition<>(NetworkIndex::groups, _ -> 0);
+
+    private NetworkIndex() {}
+
+    /** The network with this name. One that is being removed is ignored, because a new one may have its name already. */
+    public static Optional<Network> named(ClusterState state, String name) {
+        var named = state.networks().index().named(group(name)).iterator();
+        return named.hasNext() ? Optional.of(named.next()) : Optional.empty();
+    }
+
+    /** The networks that standalone containers can attach to on some node, except those that are being removed. */
+    public static Stream<Network> withRanges(ClusterState state) {
+        return state.networks().index().named(WITH_RANGES).values();
+    }
+
+    private static List<String> groups(Network network) {
+        if (network.removing()) {
+            return List.of();
+        }
+        return network.ranges().isEmpty()
+                ? List.of(group(network.name()))
+                : List.of(group(network.name()), WITH_RANGES);
+    }
+
+    private static String group(String name) {
+        return "name " + name;
+    }
+}

@@ -1,0 +1,104 @@
+package io.stackctl.reconcile;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeMount;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Optional;
+
+/*
+ * A tick has room for a fixed number of changes. If it examined a whole backlog, it would take seconds, the early stages
+ * would use up its room, and no task would start until all had been created.
+ */
+/** Spreads a large agenda over consecutive ticks, in ID order. A round ends when every awake service has had its turn. */
+final class Rounds {
+    /** A new task needs a change, and most existing tasks need none. */
+    private static final int NEW_TASK_WEIGHT = 4;
+
+    /** The inputs with which the round began. If they have changed by its end, its first services may have new work. */
+    private record Start(ClusterState state, Observed observed) {}
+
+    private final int tasksPerTick;
+    private Optional<Start> start = Optional.empty();
+
+    /** The last service of the latest part and of the one before it. Empty at the start of a round. */
+    private Optional<ServiceId> reached = Optional.empty();
+
+    private Optional<ServiceId> previous = Optional.empty();
+
+    /** The earliest timer seen in this round. The memo keeps only the timers of sleeping services. */
+    private Optional<Instant> timer = Optional.empty();
+
+    Rounds(int tasksPerTick) {
+        this.tasksPerTick = tasksPerTick;
+    }
+
+    /** Returns the next part of the agenda, which asks for another tick if there is more to examine. */
+    Agenda next(Agenda whole, ClusterState state, Observed observed) {
+        if (reached.isEmpty()) {
+            start = Optional.of(new Start(state, observed));
+            timer = Optional.empty();
+        }
+        // A sleeping service whose turn has passed may wake before the round ends.
+        timer = WakeConditions.earliest(timer, whole.wakeAt());
+        previous = reached;
+        var part = new ArrayList<ServiceId>();
+        long weight = 0;
+        boolean more = false;
+        for (var id : whole.awake()) {
+            var spec = state.spec(state.services().get(id).orElseThrow());
+            if (inEveryTick(spec)) {
+                part.add(id);
+            } else if (previous.filter(done -> id.compareTo(done) <= 0).isEmpty()) {
+                more = weight >= tasksPerTick;
+                if (!more) {
+                    part.add(id);
+                    weight += weight(spec, state.tasks().of(id).size());
+                    reached = Optional.of(id);
+                }
+            }
+        }
+        if (!more) {
+            reached = Optional.empty();
+        }
+        var wakeAt = more || changedSinceStart(state, observed) ? Optional.of(observed.now()) : timer;
+        return new Agenda(part, whole.sweeps(), wakeAt);
+    }
+
+    /** Records the outcome of the latest part. A part that had more changes than fit is examined again. */
+    void finish(Draft draft) {
+        timer = WakeConditions.earliest(timer, draft.wakes().first());
+        if (draft.exhausted()) {
+            reached = previous;
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An equal but distinct state only costs another round.
+    private boolean changedSinceStart(ClusterState state, Observed observed) {
+        var first = start.orElseThrow();
+        return previous.isPresent()
+                && (first.state() != state
+                        || !first.observed().nodes().equals(observed.nodes())
+                        || !first.observed().skipped().equals(observed.skipped()));
+    }
+
+    /**
+     * Other services rely on these. {@link VolumeLocator} must record a shared volume before any task that uses it is
+     * placed. Global tasks get the first choice of a node, and {@link StartOrder} assumes that they have been created.
+     */
+    private static boolean inEveryTick(ServiceSpec spec) {
+        return spec.mode().onEachNode() || VolumeMount.any(spec);
+    }
+
+    private static long weight(ServiceSpec spec, int tasks) {
+        int wanted = switch (spec.mode()) {
+            case Mode.Replicated(int replicas) -> replicas;
+            case Mode.ReplicatedJob(int concurrent, int _) -> concurrent;
+            case Mode.Global _, Mode.GlobalJob _ -> tasks;
+        };
+        return 1 + tasks + (long) NEW_TASK_WEIGHT * Math.max(0, wanted - tasks);
+    }
+}

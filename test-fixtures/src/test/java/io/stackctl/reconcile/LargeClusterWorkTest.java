@@ -1,0 +1,167 @@
+package io.stackctl.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.stackctl.cluster.Applied;
+import io.stackctl.cluster.Change;
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.Lag;
+import io.stackctl.cluster.Limits;
+import io.stackctl.cluster.NetworkIndex;
+import io.stackctl.cluster.Node;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.ServiceId;
+import io.stackctl.cluster.SpecKey;
+import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.Transaction;
+import io.stackctl.cluster.Workload;
+import io.stackctl.fixtures.LargeCluster;
+import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.spec.Immutable;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.Subnet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the leader's work in a large cluster is limited to what has changed. */
+class LargeClusterWorkTest {
+    private static final Observed OBSERVED = new Observed(Instant.EPOCH, Instant.EPOCH, Immutable.emptyMap());
+
+    /** Each of the ten services has two tasks, on two nodes of its own. */
+    private final ClusterState state = new LargeCluster(20, 2, 5, 2, 0).state();
+
+    @Test
+    void aChangedNodeWakesOnlyTheServicesThatHaveTasksOnIt() {
+        var memo = new Memo();
+        assertThat(Reconciler.tick(state, OBSERVED, () -> "id", memo).changes()).isEmpty();
+        var node = state.nodes().get(LargeCluster.nodeId(6)).orElseThrow();
+
+        var drained = state.with(new Change.PutNode(node.with(Node.Availability.DRAIN, Instant.EPOCH)));
+
+        assertThat(memo.agenda(drained, OBSERVED).awake()).containsExactly(LargeCluster.serviceId(3));
+    }
+
+    @Test
+    void aBacklogIsExaminedInPartsUntilEveryServiceHasHadItsTurn() {
+        var memo = new Memo(6);
+        Reconciler.tick(state, OBSERVED, () -> "id", memo);
+        var touched = state.with(state.services()
+                .values()
+                .<Change>map(service -> new Change.PutService(service.withAddresses(service.addresses())))
+                .toList());
+        var parts = new ArrayList<List<ServiceId>>();
+        Optional<Instant> wakeAt = Optional.of(Instant.EPOCH);
+
+        while (wakeAt.isPresent() && parts.size() < 20) {
+            var agenda = memo.agenda(touched, OBSERVED);
+            memo.learn(touched, agenda, new Draft(touched, OBSERVED, () -> "id", agenda));
+            parts.add(agenda.awake());
+            wakeAt = agenda.wakeAt();
+        }
+
+        assertThat(parts).hasSize(5).allMatch(part -> part.size() == 2);
+        assertThat(parts.stream().flatMap(List::stream))
+                .containsExactlyElementsOf(state.services().keys().toList());
+    }
+
+    @Test
+    void aTimerThatExpiresAfterItsServiceHadItsTurnStartsAnotherRound() {
+        var rounds = new Rounds(1);
+        var timer = Instant.EPOCH.plusSeconds(1);
+        var later = new Observed(timer, Instant.EPOCH, Immutable.emptyMap());
+        var _ = rounds.next(new Agenda(services(1, 2), false, Optional.of(timer)), state, OBSERVED);
+
+        var last = rounds.next(new Agenda(services(0, 1, 2), false, Optional.empty()), state, later);
+
+        assertThat(last.awake()).isEqualTo(services(2));
+        assertThat(last.wakeAt()).contains(timer);
+    }
+
+    @Test
+    void aGlobalServiceIsPartOfEveryTickOfARound() {
+        var key = new SpecKey(LargeCluster.serviceId(2), SpecVersion.FIRST);
+        var withGlobal = state.with(new Change.PutSpec(
+                key, SpecBuilder.service("agent").mode(new Mode.Global()).build()));
+        var rounds = new Rounds(1);
+        var whole = new Agenda(services(0, 1, 2), false, Optional.empty());
+
+        assertThat(rounds.next(whole, withGlobal, OBSERVED).awake()).isEqualTo(services(0, 2));
+        assertThat(rounds.next(whole, withGlobal, OBSERVED).awake()).isEqualTo(services(1, 2));
+    }
+
+    @Test
+    void roundsDoNotReadTheSpecOfAQuarantinedService() {
+        var id = LargeCluster.serviceId(0);
+        var damaged = state.with(new Change.RemoveSpec(new SpecKey(id, SpecVersion.FIRST)));
+        var skipping =
+                OBSERVED.skipping(new TreeSet<>(List.of(Workload.of(damaged, id).orElseThrow())));
+        var memo = new Memo(6);
+        Reconciler.tick(damaged, skipping, () -> "id", memo);
+
+        assertThat(memo.agenda(damaged, skipping).awake()).isEmpty();
+    }
+
+    private static List<ServiceId> services(int... indexes) {
+        return IntStream.of(indexes).mapToObj(LargeCluster::serviceId).toList();
+    }
+
+    @Test
+    void theNetworkIndexFollowsRangesAndRemovals() {
+        var network = state.networks().get(LargeCluster.networkId(1)).orElseThrow();
+        var range = Subnet.parse("10.2.200.0/27").orElseThrow();
+        var attachable = network.withRanges(Immutable.sorted(Map.of(LargeCluster.nodeId(0), range)));
+        var withRange = state.with(new Change.PutNetwork(attachable));
+        var removing = withRange.with(new Change.PutNetwork(attachable.onTheWayOut()));
+
+        assertThat(NetworkIndex.withRanges(state)).isEmpty();
+        assertThat(NetworkIndex.withRanges(withRange)).containsExactly(attachable);
+        assertThat(NetworkIndex.named(withRange, network.name())).contains(attachable);
+        assertThat(NetworkIndex.withRanges(removing)).isEmpty();
+        assertThat(NetworkIndex.named(removing, network.name())).isEmpty();
+    }
+
+    @Test
+    void aNodeIsNotOutOfSyncForTheTimeThatTheLeaderDelayedItsUpdate() {
+        var delayed = LargeCluster.nodeId(0);
+        var stuck = LargeCluster.nodeId(1);
+        var before = state.revision();
+        var lag = new NodeLag(node -> Optional.of(node.equals(delayed) || node.equals(stuck) ? before : before.next()));
+        var next = nextRevision(state);
+        var deadline = Instant.EPOCH.plus(Limits.ACKNOWLEDGE_WITHIN);
+        var delay = Duration.ofSeconds(4);
+        assertThat(lag.changes(next, Instant.EPOCH, 10)).isEmpty();
+
+        lag.excuse(delayed, delay);
+
+        assertThat(behind(lag.changes(next, deadline, 10))).containsExactly(stuck);
+        assertThat(behind(lag.changes(next, deadline.plus(delay), 10))).containsExactly(delayed, stuck);
+    }
+
+    @Test
+    void aLargeClusterGivesItsNodesLongerToApplyAnUpdate() {
+        var large = new LargeCluster(2_000, 0, 0, 0, 0).state();
+        var lag = new NodeLag(_ -> Optional.of(large.revision()));
+
+        assertThat(lag.wakeAt(nextRevision(large), Instant.EPOCH)).contains(Instant.EPOCH.plusSeconds(30));
+    }
+
+    private static ClusterState nextRevision(ClusterState state) {
+        var applied = state.apply(new Transaction(state.revision(), Instant.EPOCH, "test", List.of(), List.of()));
+        return ((Applied.Ok) applied).state();
+    }
+
+    private static List<NodeId> behind(List<Change> changes) {
+        return changes.stream()
+                .map(change -> ((Change.PutNode) change).node())
+                .filter(node -> Lag.of(node) == Lag.BEHIND)
+                .map(Node::id)
+                .toList();
+    }
+}
