@@ -35,6 +35,9 @@ public final class PollIntervals {
     /** The same after a revision that needed no update, which is cheaper. */
     public static final Duration CHECK_PACE = Duration.ofNanos(200_000);
 
+    /** How often a session that waits for its turn to compute an update tells the control loop of the delay. */
+    public static final Duration REPORTED_DELAY = Duration.ofSeconds(2);
+
     /** Maximum head start that the node of a new task gets over the nodes that will route traffic to it. */
     public static final Duration HEAD_START = Duration.ofMillis(100);
 

@@ -3,6 +3,7 @@ package io.stackctl.node.member;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.store.transport.PeerChannels;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.node.trust.Dialer;
@@ -42,6 +43,10 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
     private final Map<NodeId, AnnouncedAddress> heard = new HashMap<>();
     private final Map<NodeId, PeerAddress> kept = new TreeMap<>();
     private final Map<NodeId, ChannelPair> ways = new HashMap<>();
+
+    /** On the daemon's event loops, Raft's heartbeats would wait behind the updates to every node. */
+    private Optional<EventLoops> loop = Optional.empty();
+
     private boolean closed;
 
     /** {@code stated} is the address that the state had when the node announced its own. */
@@ -155,8 +160,10 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
             if (way != null) {
                 way.close();
             }
-            var bulk = by.get().dial(address.get(), node);
-            var urgent = by.get().dial(address.get(), node);
+            loop = loop.or(() -> Optional.of(EventLoops.start(1)));
+            var own = by.get().on(loop.orElseThrow());
+            var bulk = own.dial(address.get(), node);
+            var urgent = own.dial(address.get(), node);
             way = new ChannelPair(address.get(), bulk, urgent, new AtomicLong(System.nanoTime()));
             ways.put(node, way);
         }
@@ -184,9 +191,15 @@ final class NodeChannels implements PeerChannels, AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        ways.values().forEach(ChannelPair::close);
-        ways.clear();
+    public void close() {
+        Optional<EventLoops> started;
+        synchronized (this) {
+            started = loop;
+            closed = true;
+            ways.values().forEach(ChannelPair::close);
+            ways.clear();
+        }
+        // Outside the lock, because callbacks on the loop may need it.
+        started.ifPresent(EventLoops::close);
     }
 }

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.node.store.transport.PeerChannels;
 import io.stackctl.node.store.transport.RaftLimits;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
@@ -17,8 +18,12 @@ import java.util.function.Supplier;
 final class LargeClusterTuning implements Runnable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** The election timeout grows by its initial value for each this many nodes, because larger states mean longer pauses. */
-    private static final int NODES_PER_STEP = 100;
+    /**
+     * The election timeout grows by its initial value at each of these sizes, because larger states mean longer pauses.
+     * Followers notice a lost leader within about two timeouts, which must stay well within the 20 s for which the CLI
+     * retries a request.
+     */
+    private static final List<Integer> STEPS = List.of(100, 200, 500, 750, 1_000, 1_500, 2_000);
 
     /** The election timeout is at most 1/n of every lease, so that losing the leader stops no task. */
     private static final int LEASE_SHARE = 8;
@@ -56,8 +61,8 @@ final class LargeClusterTuning implements Runnable {
     }
 
     static Duration electionTimeout(ClusterState state) {
-        int factor =
-                Math.min(RaftLimits.LONGEST_ELECTION_FACTOR, 1 + state.nodes().size() / NODES_PER_STEP);
+        long factor = 1
+                + STEPS.stream().filter(nodes -> state.nodes().size() >= nodes).count();
         if (factor == 1) {
             return RaftLimits.ELECTION_TIMEOUT;
         }

@@ -30,6 +30,11 @@ public final class Dialer {
         return open(address, Subject.MANAGER, loops, credentials.client());
     }
 
+    /** Returns a dialer whose channels run on other event loops. */
+    public Dialer on(EventLoops others) {
+        return new Dialer(others, credentials);
+    }
+
     /** Creates a channel to a specific manager. Any other manager at this address is rejected. */
     public ManagedChannel dial(PeerAddress address, NodeId node) {
         return open(address, node.value(), loops, credentials.client());

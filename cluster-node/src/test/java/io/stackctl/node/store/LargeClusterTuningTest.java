@@ -21,7 +21,7 @@ class LargeClusterTuningTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 600", "99, 600", "100, 1200", "200, 1800", "2000, 1800"})
+    @CsvSource({"1, 600", "99, 600", "100, 1200", "200, 1800", "499, 1800", "500, 2400", "2000, 4800", "2500, 4800"})
     void theElectionTimeoutGrowsWithTheCluster(int nodes, int millis) {
         assertThat(LargeClusterTuning.electionTimeout(cluster(nodes))).isEqualTo(Duration.ofMillis(millis));
     }

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * change.
  */
 final class ComparisonCache implements Comparisons {
-    /** Enough for a few revisions of a few networks. Each cache entry keeps old lists in memory. */
-    private static final int MOST = 32;
+    /** Enough for a few revisions of the networks of a large deploy. Each cache entry keeps old lists in memory. */
+    private static final int MOST = 256;
 
-    private final Map<Compared, Object> latest = new LinkedHashMap<>();
+    private final Map<Compared, Object> latest = new LinkedHashMap<>(MOST, 0.75f, true);
 
     private record Compared(Object before, Object after, Object difference) {
         @Override

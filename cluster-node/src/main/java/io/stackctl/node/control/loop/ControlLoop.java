@@ -198,6 +198,11 @@ public final class ControlLoop implements AutoCloseable {
         queue.put(message);
     }
 
+    /** Submits a message unless the queue stays full for the given time. Returns whether it was submitted. */
+    public boolean offer(Message message, Duration limit) throws InterruptedException {
+        return queue.offer(message, limit.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
     /**
      * Waits until all previously submitted messages are processed, or until the timeout. Returns immediately on a
      * follower.
@@ -316,10 +321,23 @@ public final class ControlLoop implements AutoCloseable {
                 wakeAt.isEmpty() ? queue.take() : queue.poll(waiting(leadership, wakeAt.get()), TimeUnit.NANOSECONDS);
         // Messages after the end of a term, in particular the start of the next term, must not join this batch.
         var message = first;
+        long collectUntil = System.nanoTime()
+                + LoopLimits.COLLECT_PER_NODE.toNanos() * store.state().nodes().size();
+        int counted = 0;
         while (message != null) {
             batch.add(message);
-            boolean last = message instanceof Message.LeaderStopped || batch.size() == LoopLimits.MESSAGES_PER_TURN;
-            message = last ? null : queue.poll();
+            counted += message instanceof Message.RevisionApplied || message instanceof Message.UpdateDelayed ? 0 : 1;
+            if (message instanceof Message.LeaderStopped
+                    || counted == LoopLimits.MESSAGES_PER_TURN
+                    || batch.size() == LoopLimits.CONTROL_QUEUE) {
+                break;
+            }
+            if (!(message instanceof Message.OfNode)) {
+                collectUntil = System.nanoTime();
+            }
+            // A batch with a request never waits, so an interrupt leaves no request unanswered.
+            long left = collectUntil - System.nanoTime();
+            message = left > 0 ? queue.poll(left, TimeUnit.NANOSECONDS) : queue.poll();
         }
         return batch;
     }

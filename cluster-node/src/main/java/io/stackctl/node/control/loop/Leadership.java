@@ -264,7 +264,8 @@ final class Leadership {
                                 NodeReports.stopped(turn.draft(), node, backBy, clock.now())));
             case Message.Fence(var reached) -> turn.whenDone((_, _) -> reached.run());
             case Message.Probed(var node, var answer) -> liveness.probed(node, answer, clock.now());
-            case Message.RevisionApplied(var node, var revision) -> liveness.followed(node, revision);
+            case Message.RevisionApplied(var node, var latest) -> liveness.followed(node, latest.get());
+            case Message.UpdateDelayed(var node, var delay) -> lag.excuse(node, delay);
             case Message.LeaderStarted _, Message.LeaderStopped _ ->
                 throw new IllegalStateException("leader changes must be handled by the control loop");
         }

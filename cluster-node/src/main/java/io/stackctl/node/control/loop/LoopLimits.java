@@ -6,11 +6,17 @@ import java.time.Duration;
 public final class LoopLimits {
     private LoopLimits() {}
 
-    /** Capacity of the control loop's queue. Senders block while it is full. */
-    public static final int CONTROL_QUEUE = 4096;
+    /** Capacity of the control loop's queue, with room for a report and an acknowledgement from every node. Senders block while it is full. */
+    public static final int CONTROL_QUEUE = 8192;
 
-    /** Maximum messages per turn, and therefore per transaction. */
+    /** Maximum messages per turn, and therefore per transaction. Those about the progress of updates change no state and do not count. */
     public static final int MESSAGES_PER_TURN = 1024;
+
+    /**
+     * How long a turn collects messages from nodes, per node of the cluster. Every turn visits all nodes, and every
+     * revision is checked by all sessions. A request ends the wait.
+     */
+    public static final Duration COLLECT_PER_NODE = Duration.ofNanos(50_000);
 
     /** How long a request waits for space in the queue before it is rejected. */
     public static final Duration QUEUE_WAIT = Duration.ofSeconds(5);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Input to the control loop. Every external event arrives as one of these messages, through a single queue. */
 public sealed interface Message {
@@ -52,8 +53,19 @@ public sealed interface Message {
     /** The result of probing the port of a node that has no session. */
     record Probed(NodeId node, ProbeResult answer) implements OfNode {}
 
-    /** A node has applied this revision to its DNS and load balancing. */
-    record RevisionApplied(NodeId node, Revision revision) implements OfNode {}
+    /**
+     * A node has applied a revision to its DNS and load balancing.
+     *
+     * @param latest read when the message is processed, so that each session needs only one place in the queue
+     */
+    record RevisionApplied(NodeId node, Supplier<Revision> latest) implements OfNode {
+        public RevisionApplied(NodeId node, Revision revision) {
+            this(node, () -> revision);
+        }
+    }
+
+    /** A node's update has waited this long for the leader's processors. */
+    record UpdateDelayed(NodeId node, Duration delay) implements OfNode {}
 
     /** A barrier: {@code reached} runs once all earlier messages have been committed or discarded. */
     record Fence(Runnable reached) implements Message {}

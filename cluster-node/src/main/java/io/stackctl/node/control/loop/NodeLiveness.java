@@ -11,6 +11,7 @@ import io.stackctl.reconcile.Observed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ import java.util.TreeMap;
 final class NodeLiveness {
     private final Instant since;
     private final Map<NodeId, LivenessRecord> seats = new HashMap<>();
+
+    /** When a probe last reached the daemon of each node. */
+    private final Map<NodeId, Instant> reached = new HashMap<>();
 
     /** The reconciler's view of {@link #seats}. Kept sorted, because it is copied for every turn. */
     private final SortedMap<NodeId, Observed.NodeSight> sights = new TreeMap<>();
@@ -96,6 +100,9 @@ final class NodeLiveness {
                 node, new LivenessRecord(0, false, Optional.empty(), Optional.empty(), since, since, Revision.ZERO));
         if (!seat.connected) {
             record(node, seat.probed(answer, now));
+            if (answer == ProbeResult.OPENED) {
+                reached.put(node, now);
+            }
         }
     }
 
@@ -172,7 +179,9 @@ final class NodeLiveness {
             return heard;
         }
         var usual = usual(state, met);
-        var silent = later(heard, seat.map(LivenessRecord::lived).orElse(heard)).plus(usual);
+        var silent = later(
+                later(heard, seat.map(LivenessRecord::lived).orElse(heard)).plus(usual),
+                reconnectedBy(state, node, usual));
         // A shutdown announced to the previous leader still applies.
         var goodbye = back.map(heard::plus).or(node.status()::backBy);
         var unknown = goodbye.isPresent() ? ProbeResult.OPENED : ProbeResult.SILENCE;
@@ -186,6 +195,19 @@ final class NodeLiveness {
                         looking ? heard.plus(NodeLimits.meetLeader(state.nodes().size())) : heard);
             case REFUSED -> later(heard.plus(usual), later(heard.plus(LoopLimits.DAEMON_GRACE), goodbye.orElse(heard)));
         };
+    }
+
+    /**
+     * While all nodes of a large cluster connect to a new leader, probes time out and new sessions break. A daemon that
+     * was reached recently is then waited for, even if it has had a session or its latest probe failed.
+     */
+    private Instant reconnectedBy(ClusterState state, Node node, Duration usual) {
+        var wave = NodeLimits.meetLeader(state.nodes().size());
+        var last = reached.get(node.id());
+        if (last == null || wave.equals(NodeLimits.MEET_LEADER)) {
+            return since;
+        }
+        return Collections.min(List.of(last.plus(usual), since.plus(wave)));
     }
 
     /** A node that has not connected to this leader yet may still be searching for it. */

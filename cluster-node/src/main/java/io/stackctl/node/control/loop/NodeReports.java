@@ -18,7 +18,7 @@ final class NodeReports {
         return state.nodes().get(id).stream()
                 .map(node -> node.with(greeted(node.description(), description), now)
                         .with(new Node.NodeStatus(Node.State.READY, Lag.of(node).message(), address), now))
-                // Every node reconnects after a leader change, and each changed node makes the reconciler examine all
+                // Every node reconnects after a leader change, and each changed node makes the reconciler examine its
                 // services.
                 .filter(node -> state.nodes()
                         .get(id)

@@ -1,6 +1,8 @@
 package io.stackctl.node.control.session;
 
 import io.stackctl.cluster.Revision;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,6 +18,24 @@ final class Acknowledgements {
 
     private Revision acknowledged = Revision.ZERO;
 
+    /** The newest revision that counts as applied, and whether the control loop has yet to read it. */
+    private Revision reached = Revision.ZERO;
+
+    private boolean unread;
+
+    /** Keeps a revision for the control loop. Returns false if the loop is going to {@link #read} it anyway. */
+    synchronized boolean offer(Revision revision) {
+        reached = Collections.max(List.of(reached, revision));
+        boolean announced = unread;
+        unread = true;
+        return !announced;
+    }
+
+    synchronized Revision read() {
+        unread = false;
+        return reached;
+    }
+
     /** Records that a revision with changes is being sent to the node. */
     synchronized void sending(Revision revision) {
         sent = revision;
@@ -25,7 +45,12 @@ final class Acknowledgements {
     /** Records a revision with no changes for the node. Returns it if the node thereby counts as having applied it. */
     synchronized Optional<Revision> skipped(Revision revision) {
         same = revision;
-        return acknowledged.compareTo(sent) >= 0 ? Optional.of(revision) : Optional.empty();
+        return isUpToDate() ? Optional.of(revision) : Optional.empty();
+    }
+
+    /** Whether the node has applied everything that was sent. */
+    synchronized boolean isUpToDate() {
+        return acknowledged.compareTo(sent) >= 0;
     }
 
     /** Records that the node has applied a revision. Returns the newest revision that thereby counts as applied. */

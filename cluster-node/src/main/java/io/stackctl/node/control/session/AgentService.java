@@ -171,6 +171,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
 
         @Override
         public void onNext(AgentMessage message) {
+            session.ifPresent(AgentSession::hearing);
             try {
                 take(message);
             } catch (StatusException e) {
@@ -183,11 +184,12 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 outbox.fail(Status.UNAVAILABLE
                         .withDescription("the manager is stopping")
                         .asException());
+            } finally {
+                session.ifPresent(AgentSession::heard);
             }
         }
 
         private void take(AgentMessage message) throws StatusException, DecodeException, InterruptedException {
-            session.ifPresent(AgentSession::heard);
             switch (message.getKindCase()) {
                 case HELLO -> hello(message.getHello());
                 case REPORTS -> reports(open(), message.getReports());

@@ -69,6 +69,7 @@ public final class AgentSession {
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
     private volatile boolean over;
+    private volatile boolean hearing;
     private volatile long heardAt = System.nanoTime();
     private final HeartbeatInterval pace;
 
@@ -168,14 +169,20 @@ public final class AgentSession {
         over = true;
     }
 
-    /** Records that a message was received from the node. */
+    /** Records that a message from the node is being handled. Its next messages wait meanwhile, so it is not silent. */
+    void hearing() {
+        hearing = true;
+    }
+
+    /** Records that a message from the node has been handled. */
     void heard() {
         heardAt = System.nanoTime();
+        hearing = false;
     }
 
     /** The time since the last message from the node. */
     Duration silence() {
-        return Duration.ofNanos(System.nanoTime() - heardAt);
+        return hearing ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - heardAt);
     }
 
     /** While nothing is assigned, as in safe mode, the manager cannot tell whether the node has leases. */
@@ -197,7 +204,21 @@ public final class AgentSession {
 
     /** Records that the node's DNS and load balancers have applied a revision. */
     void applied(Revision revision) throws InterruptedException {
-        loop.tell(new Message.RevisionApplied(node, acknowledgements.applied(revision)));
+        if (acknowledgements.offer(acknowledgements.applied(revision))) {
+            loop.tell(new Message.RevisionApplied(node, acknowledgements::read));
+        }
+    }
+
+    /** Keeps sending heartbeats while the control loop's queue is full, or the node would reconnect and add to the load. */
+    private void tellLoop(Message message) throws InterruptedException {
+        while (!loop.offer(message, untilNextCheck())) {
+            if (!open()) {
+                // The loop would never hear of this session's acknowledgements again.
+                end();
+                return;
+            }
+            sendHeartbeatIfDue();
+        }
     }
 
     /** Tells the node that its reports up to that sequence number have been committed. */
@@ -327,11 +348,8 @@ public final class AgentSession {
         Pictures latest;
         Optional<Assignments> news;
         try (var ticket = slots.request()) {
-            while (!ticket.await(untilNextCheck())) {
-                if (!open()) {
-                    return false;
-                }
-                sendHeartbeatIfDue();
+            if (!awaitSlot(ticket)) {
+                return false;
             }
             // The longer the queue, the more revisions one update covers.
             latest = publisher.pictures();
@@ -358,11 +376,30 @@ public final class AgentSession {
         return send(ManagerMessage.newBuilder().setAssignments(news.get()).build());
     }
 
+    /** Returns false if the session has ended. A long wait is reported, or the node would be marked out of sync for it. */
+    private boolean awaitSlot(AssignmentSlots.Ticket ticket) throws InterruptedException {
+        long since = System.nanoTime();
+        while (!ticket.await(untilNextCheck())) {
+            if (!open()) {
+                return false;
+            }
+            sendHeartbeatIfDue();
+            var waited = Duration.ofNanos(System.nanoTime() - since);
+            // A node that has not applied its last update is late for reasons of its own.
+            if (waited.compareTo(PollIntervals.REPORTED_DELAY) >= 0
+                    && acknowledgements.isUpToDate()
+                    && loop.offer(new Message.UpdateDelayed(node, waited), Duration.ZERO)) {
+                since += waited.toNanos();
+            }
+        }
+        return true;
+    }
+
     /** Passes over a revision that changes nothing for the node. */
     private void skip(ClusterState state) throws InterruptedException {
         looked = state.revision();
-        if (acknowledgements.skipped(looked).isPresent()) {
-            loop.tell(new Message.RevisionApplied(node, looked));
+        if (acknowledgements.skipped(looked).isPresent() && acknowledgements.offer(looked)) {
+            tellLoop(new Message.RevisionApplied(node, acknowledgements::read));
         }
         rest(state, PollIntervals.CHECK_PACE, PollIntervals.IDLE);
     }

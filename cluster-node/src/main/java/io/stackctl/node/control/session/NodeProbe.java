@@ -4,7 +4,6 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Message;
 import io.stackctl.node.control.loop.ProbeResult;
-import io.stackctl.node.limits.Limits;
 import io.stackctl.node.trust.PeerAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -19,25 +18,34 @@ final class NodeProbe implements Runnable {
     private final NodeId node;
     private final PeerAddress address;
     private final Duration interval;
+    private final Duration limit;
     private final ControlLoop loop;
     private final BooleanSupplier moot;
 
     /**
      * Creates the probe.
      *
+     * @param limit how long a result can matter
      * @param moot whether to stop, because the node is back or this manager is no longer responsible for it
      */
-    NodeProbe(NodeId node, PeerAddress address, Duration interval, ControlLoop loop, BooleanSupplier moot) {
+    NodeProbe(
+            NodeId node,
+            PeerAddress address,
+            Duration interval,
+            Duration limit,
+            ControlLoop loop,
+            BooleanSupplier moot) {
         this.node = node;
         this.address = address;
         this.interval = interval;
+        this.limit = limit;
         this.loop = loop;
         this.moot = moot;
     }
 
     @Override
     public void run() {
-        long end = System.nanoTime() + Limits.GOODBYE_GRACE.toNanos();
+        long end = System.nanoTime() + limit.toNanos();
         try {
             while (!moot.getAsBoolean() && System.nanoTime() - end < 0) {
                 loop.tell(new Message.Probed(node, ProbeResult.on(address)));

@@ -5,9 +5,12 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.LoopLimits;
 import io.stackctl.node.control.loop.Publisher;
+import io.stackctl.node.limits.Limits;
 import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.trust.PeerAddress;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -70,9 +73,11 @@ final class NodeProber implements AutoCloseable {
     }
 
     private void probe(Node node) {
-        var interval = NodeLimits.heartbeat(publisher.state().nodes().size());
+        int nodes = publisher.state().nodes().size();
+        var interval = NodeLimits.heartbeat(nodes);
+        var limit = Collections.max(List.of(Limits.GOODBYE_GRACE, NodeLimits.meetLeader(nodes)));
         PeerAddress.parse(node.status().address())
-                .map(address -> new NodeProbe(node.id(), address, interval, loop, () -> moot(node.id())))
+                .map(address -> new NodeProbe(node.id(), address, interval, limit, loop, () -> moot(node.id())))
                 .ifPresent(
                         probe -> Thread.ofVirtual().name("probe-" + node.id()).start(probe));
     }

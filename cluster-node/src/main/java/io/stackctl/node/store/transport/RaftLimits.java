@@ -9,12 +9,6 @@ public final class RaftLimits {
     /** How long a leader may be silent before another is elected. It measured best among 300, 600 and 1000 ms. */
     public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(600);
 
-    /**
-     * The longest election timeout, in multiples of {@link #ELECTION_TIMEOUT}. Followers notice a lost leader within
-     * about two timeouts, which must be less than the 5 s that requests wait for a leader.
-     */
-    public static final int LONGEST_ELECTION_FACTOR = 3;
-
     /** Timeout of a call between managers, after which all pending requests on its stream fail. */
     public static final Duration CALL = Duration.ofSeconds(5);
 

@@ -95,6 +95,24 @@ class NodeLivenessTest {
     }
 
     @Test
+    void whileALargeClusterReconnectsADaemonThatWasReachedIsWaitedFor() {
+        var large = state.with(IntStream.range(1, 2_000)
+                .mapToObj(number -> node("down" + number, Node.State.DOWN, START))
+                .toList());
+        liveness.probed(NODE, ProbeResult.OPENED, at(30));
+        liveness.probed(NODE, ProbeResult.SILENCE, at(34));
+        assertDownAt(large, 50);
+
+        liveness.joined(NODE, 1, at(40));
+        liveness.parted(NODE, 1, Optional.empty(), at(41));
+        liveness.probed(NODE, ProbeResult.OPENED, at(60));
+        assertDownAt(large, 80);
+
+        liveness.probed(NODE, ProbeResult.OPENED, at(110));
+        assertDownAt(large, 120);
+    }
+
+    @Test
     void aHostThatRefusesANewLeaderHasHalfAMinuteFromTheElection() {
         liveness.probed(NODE, ProbeResult.REFUSED, at(1));
         assertDownAt(state, 30);

@@ -18,6 +18,15 @@ class AcknowledgementsTest {
     }
 
     @Test
+    void oneMessageInTheQueueCoversAllAcknowledgementsUntilItIsRead() {
+        assertThat(node.offer(new Revision(3))).isTrue();
+        assertThat(node.offer(new Revision(5))).isFalse();
+        assertThat(node.offer(new Revision(4))).isFalse();
+        assertThat(node.read()).isEqualTo(new Revision(5));
+        assertThat(node.offer(new Revision(6))).isTrue();
+    }
+
+    @Test
     void anAnswerToOnePictureDoesNotCountForTheNext() {
         node.sending(new Revision(3));
         node.sending(new Revision(4));
