@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Asks a daemon's Docker socket what command lines ask it, very often. Java's cache remembers what was called most, and has that compiled soon
- * after the next start: a daemon that nobody asks often would take three times as long for each first answer.
+ * Sends many common reads and writes to a daemon's Docker socket. The AOT cache records which methods were compiled, and the
+ * next daemon compiles them on first use and without profiling, which would make them run at half the speed.
  *
  * <p>{@code java packaging/ManyRequests.java SOCKET TIMES}
  */
 final class ManyRequests {
+    /** Writes are slower than reads, and a few hundred are enough for their methods to be compiled. */
+    private static final int ROUNDS_PER_WRITE = 6;
+
     private ManyRequests() {}
 
     public static void main(String[] arguments) throws IOException {
@@ -24,15 +27,19 @@ final class ManyRequests {
             try (var connection = SocketChannel.open(StandardProtocolFamily.UNIX)) {
                 connection.connect(socket);
                 for (var request : List.of("HEAD /_ping", "GET /services?status=true", "GET /tasks")) {
-                    ask(connection, request);
+                    ask(connection, request, "");
+                }
+                if (time % ROUNDS_PER_WRITE == 0) {
+                    ask(connection, "POST /configs/create", "{\"Name\":\"train" + time + "\",\"Data\":\"dHJhaW4=\"}");
                 }
             }
         }
     }
 
-    private static void ask(SocketChannel connection, String request) throws IOException {
-        connection.write(ByteBuffer.wrap((request + " HTTP/1.1\r\nHost: docker\r\nUser-Agent: Docker-Client/28.2.2 (linux)\r\n\r\n")
-                .getBytes(StandardCharsets.US_ASCII)));
+    private static void ask(SocketChannel connection, String request, String json) throws IOException {
+        var headers = "Host: docker\r\nUser-Agent: Docker-Client/28.2.2 (linux)\r\n"
+                + (json.isEmpty() ? "" : "Content-Type: application/json\r\nContent-Length: " + json.length() + "\r\n");
+        connection.write(ByteBuffer.wrap((request + " HTTP/1.1\r\n" + headers + "\r\n" + json).getBytes(StandardCharsets.US_ASCII)));
         var answer = new StringBuilder();
         var buffer = ByteBuffer.allocate(1 << 16);
         while (!isWhole(answer.toString(), request.startsWith("HEAD"))) {
@@ -40,6 +47,9 @@ final class ManyRequests {
                 throw new EOFException("the daemon closed the connection after " + answer);
             }
             answer.append(StandardCharsets.ISO_8859_1.decode(buffer.flip()));
+        }
+        if (!json.isEmpty() && !answer.toString().startsWith("HTTP/1.1 201")) {
+            throw new IOException(request + " failed: " + answer);
         }
     }
 
