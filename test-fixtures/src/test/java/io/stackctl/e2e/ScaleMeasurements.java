@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * results are in {@code docs/benchmarks.md}.
  */
 final class ScaleMeasurements {
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final int TASKS_PER_NODE = 50;
     private static final int STACK_TASKS = 1_000;
     private static final int REPLICAS = 50;
@@ -46,6 +47,7 @@ final class ScaleMeasurements {
     private final String column;
     private final List<Installation> managers;
     private final SimulatedFleet fleet;
+    private final AtomicInteger repeated = new AtomicInteger();
     private Installation leader;
 
     private interface Step {
@@ -156,6 +158,7 @@ final class ScaleMeasurements {
                     awaitRunning("bulk:1", nodes * TASKS_PER_NODE - STACK_TASKS);
                     awaitRunning("rolling:2", STACK_TASKS);
                 });
+        table.add("Deploys that failed and were repeated", column, "", repeated.get());
         table.add("Peak memory of the second leader", column, "MiB", peakMemory(leader));
     }
 
@@ -234,7 +237,7 @@ final class ScaleMeasurements {
                 column,
                 "",
                 before.stream().mapToInt(sessions -> sessions - 1).sum());
-        fleet.totals().mostDown().set(0);
+        fleet.totals().down().clear();
         phase("Leader killed, until every node has its state again", () -> {
             killed.killDaemon();
             Await.until(
@@ -244,11 +247,7 @@ final class ScaleMeasurements {
                             .allMatch(node -> all.get(node).sessions() > before.get(node)));
         });
         leader = Await.value("a manager is the leader", LIMIT, () -> leaderAmong(others));
-        table.add(
-                "Nodes marked down by the new leader",
-                column,
-                "",
-                fleet.totals().mostDown().get());
+        table.add("Healthy nodes marked down by the new leader", column, "", fleet.markedDown());
         return killed;
     }
 
@@ -300,7 +299,14 @@ final class ScaleMeasurements {
     private Duration deploy(String stack, String compose) throws IOException {
         var file = leader.write(stack + ".yml", compose);
         long begin = System.nanoTime();
-        ask("deploy", "--detach", "--resolve-image", "never", "-c", file.toString(), stack);
+        String[] command = {"deploy", "--detach", "--resolve-image", "never", "-c", file.toString(), stack};
+        var first = leader.ask(command);
+        if (first.code() != 0) {
+            // A leader change can leave the outcome unknown, and the error says to run the command again.
+            System.out.println(first.all());
+            repeated.incrementAndGet();
+            ask(command);
+        }
         return since(begin);
     }
 

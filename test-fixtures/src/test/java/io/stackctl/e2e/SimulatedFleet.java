@@ -24,13 +24,14 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 
@@ -38,6 +39,13 @@ import java.util.stream.IntStream;
 final class SimulatedFleet implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final int JOINS_IN_FLIGHT = 8;
+
+    /**
+     * Real nodes have their own processors. Here, thousands of concurrent connection attempts would leave none for the
+     * managers. This is still four times the handshakes that a manager runs at once.
+     */
+    private static final int CONNECTING = 64;
+
     private static final int BACKLOG = 4_096;
     private static final Ipv4Address FIRST_DATA_PATH =
             Ipv4Address.parse("127.1.0.1").orElseThrow();
@@ -46,14 +54,17 @@ final class SimulatedFleet implements AutoCloseable {
      * What the nodes observe together.
      *
      * @param running the number of running tasks, by image
-     * @param mostDown the largest number of nodes that a manager has reported as down
+     * @param own the transit addresses of the fleet's nodes
+     * @param down the transit addresses that a manager has reported as down, which may include those of managers
      * @param bytes the size of all messages from managers
      */
-    record Totals(ConcurrentMap<String, Integer> running, AtomicInteger mostDown, LongAdder bytes) {}
+    record Totals(ConcurrentMap<String, Integer> running, Set<Integer> own, Set<Integer> down, LongAdder bytes) {}
 
-    private final Totals totals = new Totals(new ConcurrentHashMap<>(), new AtomicInteger(), new LongAdder());
+    private final Totals totals = new Totals(
+            new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet(), new LongAdder());
     private final EventLoops loops = EventLoops.start(2);
     private final List<SimulatedNode> nodes = new ArrayList<>();
+    private final Semaphore connecting = new Semaphore(CONNECTING, true);
     private final Path folder;
 
     /** Stands in for the port of every node, which the leader probes while a node has no session. */
@@ -116,7 +127,8 @@ final class SimulatedFleet implements AutoCloseable {
                 joined.credentials().certificate().subject().node(),
                 description,
                 new KnownManagers(file, () -> dialer, Optional.empty(), _ -> {}),
-                totals);
+                totals,
+                connecting);
         node.start();
         return node;
     }
@@ -127,6 +139,11 @@ final class SimulatedFleet implements AutoCloseable {
 
     Totals totals() {
         return totals;
+    }
+
+    /** The number of the fleet's nodes that have been reported as down. */
+    int markedDown() {
+        return (int) totals.down().stream().filter(totals.own()::contains).count();
     }
 
     int running(String image) {

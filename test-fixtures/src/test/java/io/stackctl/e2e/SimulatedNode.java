@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +44,7 @@ final class SimulatedNode implements AutoCloseable {
     private final NodeDescriptionMessage description;
     private final KnownManagers managers;
     private final SimulatedFleet.Totals totals;
+    private final Semaphore connecting;
     private final Thread thread = Thread.ofVirtual().unstarted(this::run);
 
     /** The image of each running task, by task ID. */
@@ -56,8 +58,15 @@ final class SimulatedNode implements AutoCloseable {
     private volatile long sentAt = System.nanoTime();
 
     private long reports;
+    private boolean hasPermit;
 
-    SimulatedNode(NodeId id, Node.Description description, KnownManagers managers, SimulatedFleet.Totals totals) {
+    SimulatedNode(
+            NodeId id,
+            Node.Description description,
+            KnownManagers managers,
+            SimulatedFleet.Totals totals,
+            Semaphore connecting) {
+        this.connecting = connecting;
         this.id = id;
         this.description = NodeCodec.toMessage(description);
         this.managers = managers;
@@ -84,16 +93,27 @@ final class SimulatedNode implements AutoCloseable {
         var link = new GrpcManagerLink(managers);
         try {
             while (!frozen) {
+                connecting.acquire();
+                hasPermit = true;
                 try (var session = link.open()) {
                     serve(session, pauses);
                 } catch (LinkBroken _) {
                     // The link has chosen the next manager to try.
+                } finally {
+                    releasePermit();
                 }
                 long pause = pauses.next().toNanos();
                 TimeUnit.NANOSECONDS.sleep(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
             }
         } catch (InterruptedException _) {
             // The benchmark has ended.
+        }
+    }
+
+    private void releasePermit() {
+        if (hasPermit) {
+            hasPermit = false;
+            connecting.release();
         }
     }
 
@@ -110,6 +130,7 @@ final class SimulatedNode implements AutoCloseable {
         var heartbeats = Thread.ofVirtual().start(() -> beat(session));
         try {
             for (var message = session.receive(); message.isPresent(); message = session.receive()) {
+                releasePermit();
                 totals.bytes().add(message.get().getSerializedSize());
                 if (message.get().hasStanding()) {
                     heartbeat = Duration.ofMillis(message.get().getStanding().getHeartbeatMillis());
@@ -156,7 +177,10 @@ final class SimulatedNode implements AutoCloseable {
         if (assignments.getComplete()) {
             List.copyOf(running.keySet()).forEach(this::stop);
         }
-        totals.mostDown().accumulateAndGet(assignments.getTransit().getDownCount(), Math::max);
+        if (assignments.hasTransit()) {
+            totals.own().add(assignments.getTransit().getOwn());
+            totals.down().addAll(assignments.getTransit().getDownList());
+        }
         assignments.getRemovedTasksList().forEach(key -> stop(key.substring(key.indexOf('/') + 1)));
         if (assignments.getTasksCount() > 0) {
             var batch = Reports.newBuilder().setSequence(++reports);
