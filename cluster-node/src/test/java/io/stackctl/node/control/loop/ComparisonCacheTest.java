@@ -45,7 +45,7 @@ final class ComparisonCacheTest {
         var first = List.of(1);
         var second = List.of(1, 2);
         assertThat(comparisons.between(first, second, longer)).isEqualTo(1);
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 1_000; i++) {
             assertThat(comparisons.between(List.of(10 + i), second, longer)).isEqualTo(1);
         }
         assertThat(comparisons.between(first, second, longer)).isEqualTo(1);
