@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -160,7 +159,7 @@ public final class Memo {
     }
 
     private static Set<NodeId> changedNodes(ClusterState before, ClusterState now) {
-        var changed = new LinkedHashSet<NodeId>();
+        var changed = new TreeSet<NodeId>();
         before.nodes().forEachChange(now.nodes(), (id, _) -> changed.add(id), changed::add);
         return changed;
     }
