@@ -37,7 +37,7 @@ public final class Reconciler {
         return result(agenda, run(new Draft(state, observed, ids, agenda)));
     }
 
-    /** Produces the same changes, but skips whatever {@code memo} knows to need no work. */
+    /** Skips whatever {@code memo} knows to need no work. A memo with a limit may leave work for later ticks. */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Memo memo) {
         var agenda = memo.agenda(state, observed);
         if (agenda.isEmpty()) {
