@@ -45,32 +45,32 @@ public record Capacity(int possible, List<NodeReason> reasons) {
             return new Capacity(wanted, List.of());
         }
         var demand = loads.demand(spec);
-        var seats = loads.seats(spec);
-        Predicate<NodeCandidate> listed = seat -> eligible.test(seat.node().id());
-        var root = SpreadBranch.over(loads.partition(List.of()), seats, listed.and(Filters.suits(demand)));
+        var suits =
+                loads.suits(spec, demand).and(load -> eligible.test(load.node().id()));
+        var root = SpreadBranch.over(loads.partition(List.of()), loads.candidatesFor(spec), suits);
         int possible = 0;
         while (possible < wanted && root.take(demand).isPresent()) {
             possible++;
         }
-        return new Capacity(possible, possible == wanted ? List.of() : reasons(demand, seats));
+        return new Capacity(possible, possible == wanted ? List.of() : reasons(demand, loads.candidates(spec)));
     }
 
     /** The capacity for one task on each of the given nodes. */
     public static Capacity onEach(ClusterState state, SpecKey spec, List<NodeId> nodes) {
         var loads = NodeLoads.ofEmptyNodes(state);
         var demand = loads.demand(spec);
-        var seats = nodes.stream()
-                .flatMap(node -> loads.seat(node, spec).stream())
-                .filter(seat -> hasEngine(seat.node()))
+        var candidates = nodes.stream()
+                .flatMap(node -> loads.candidate(node, spec).stream())
+                .filter(candidate -> hasEngine(candidate.node()))
                 .toList();
-        var reasons = reasons(demand, seats);
+        var reasons = reasons(demand, candidates);
         return new Capacity(nodes.size() - reasons.size(), reasons);
     }
 
-    private static List<NodeReason> reasons(Demand demand, List<NodeCandidate> seats) {
-        return seats.stream()
-                .flatMap(seat -> Filters.refusing(demand, seat).stream()
-                        .map(filter -> new NodeReason(seat.node().id(), filter.reason(demand, seat))))
+    private static List<NodeReason> reasons(Demand demand, List<NodeCandidate> candidates) {
+        return candidates.stream()
+                .flatMap(candidate -> Filters.refusing(demand, candidate).stream()
+                        .map(filter -> new NodeReason(candidate.node().id(), filter.reason(demand, candidate))))
                 .toList();
     }
 

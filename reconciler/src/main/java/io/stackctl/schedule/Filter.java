@@ -9,13 +9,13 @@ import java.util.ArrayList;
 enum Filter {
     READY("1 node not available for new tasks", "%d nodes not available for new tasks") {
         @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
-            return seat.node().takesNewTasks();
+        boolean passes(Demand demand, NodeCandidate candidate) {
+            return candidate.node().takesNewTasks();
         }
 
         @Override
-        String reason(Demand demand, NodeCandidate seat) {
-            var node = seat.node();
+        String reason(Demand demand, NodeCandidate candidate) {
+            var node = candidate.node();
             return switch (node.status().state()) {
                 case READY ->
                     switch (node.availability()) {
@@ -31,62 +31,62 @@ enum Filter {
     },
     ENGINE("Docker Engine not responding on 1 node", "Docker Engine not responding on %d nodes") {
         @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
-            return seat.node().description().engine().isPresent();
+        boolean passes(Demand demand, NodeCandidate candidate) {
+            return candidate.node().description().engine().isPresent();
         }
 
         @Override
-        String reason(Demand demand, NodeCandidate seat) {
+        String reason(Demand demand, NodeCandidate candidate) {
             return "Docker Engine is not responding";
         }
     },
     RESOURCES("insufficient resources on 1 node", "insufficient resources on %d nodes") {
         @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
-            return demand.reservation().isNone() || seat.load().has(demand.reservation());
+        boolean passes(Demand demand, NodeCandidate candidate) {
+            return demand.reservation().isNone() || candidate.load().has(demand.reservation());
         }
 
         @Override
-        String reason(Demand demand, NodeCandidate seat) {
-            return Filters.shortage(demand.reservation(), seat.load());
+        String reason(Demand demand, NodeCandidate candidate) {
+            return Filters.shortage(demand.reservation(), candidate.load());
         }
     },
     VERSION("outdated daemon on 1 node", "outdated daemon on %d nodes") {
         @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
-            return seat.node().description().formats() >= demand.format();
+        boolean passes(Demand demand, NodeCandidate candidate) {
+            return candidate.node().description().formats() >= demand.format();
         }
 
         @Override
-        String reason(Demand demand, NodeCandidate seat) {
+        String reason(Demand demand, NodeCandidate candidate) {
             return "its daemon is too old to load an uploaded image or file, run hooks or request devices; upgrade it";
         }
     },
     PLUGINS("missing plugin on 1 node", "missing plugin on %d nodes") {
         @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
-            return Filters.missingPlugin(demand, seat.node()).isEmpty();
+        boolean passes(Demand demand, NodeCandidate candidate) {
+            return Filters.missingPlugin(demand, candidate.node()).isEmpty();
         }
 
         @Override
-        String reason(Demand demand, NodeCandidate seat) {
+        String reason(Demand demand, NodeCandidate candidate) {
             return "missing engine plugin "
-                    + Filters.missingPlugin(demand, seat.node()).orElse("");
+                    + Filters.missingPlugin(demand, candidate.node()).orElse("");
         }
     },
     CONSTRAINTS("scheduling constraints not satisfied on 1 node", "scheduling constraints not satisfied on %d nodes") {
         @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
-            return Constraints.match(demand.placement().constraints(), seat.node());
+        boolean passes(Demand demand, NodeCandidate candidate) {
+            return Constraints.match(demand.placement().constraints(), candidate.node());
         }
 
         @Override
-        String reason(Demand demand, NodeCandidate seat) {
+        String reason(Demand demand, NodeCandidate candidate) {
             var failed = new ArrayList<String>();
             for (var constraint : demand.placement().constraints()) {
-                if (!Constraints.matches(constraint, seat.node())) {
+                if (!Constraints.matches(constraint, candidate.node())) {
                     failed.add(constraint
-                            + Constraints.value(constraint.key(), seat.node())
+                            + Constraints.value(constraint.key(), candidate.node())
                                     .map(value -> value.isEmpty()
                                             ? " (not set on the node)"
                                             : " (the node has " + value + ")")
@@ -98,13 +98,13 @@ enum Filter {
     },
     PLATFORM("unsupported platform on 1 node", "unsupported platform on %d nodes") {
         @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
-            return Filters.runsOn(demand.placement(), seat.node());
+        boolean passes(Demand demand, NodeCandidate candidate) {
+            return Filters.runsOn(demand.placement(), candidate.node());
         }
 
         @Override
-        String reason(Demand demand, NodeCandidate seat) {
-            var platform = seat.node().description().platform();
+        String reason(Demand demand, NodeCandidate candidate) {
+            var platform = candidate.node().description().platform();
             return (Filters.runs(demand.placement().platforms(), platform) ? "the image" : "the service")
                     + " does not run on " + platform.os() + "/" + platform.architecture();
         }
@@ -114,25 +114,25 @@ enum Filter {
             "missing WireGuard for an encrypted network on 1 node",
             "missing WireGuard for an encrypted network on %d nodes") {
         @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
-            return demand.encrypted().isEmpty() || seat.load().reachesAll(demand);
+        boolean passes(Demand demand, NodeCandidate candidate) {
+            return demand.encrypted().isEmpty() || candidate.load().reachesAll(demand);
         }
 
         @Override
-        String reason(Demand demand, NodeCandidate seat) {
+        String reason(Demand demand, NodeCandidate candidate) {
             return "missing WireGuard, which is needed to reach other nodes on an encrypted network";
         }
     },
     HOST_PORTS("host-mode port already in use on 1 node", "host-mode port already in use on %d nodes") {
         @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
-            return demand.hostPorts().stream().allMatch(seat.load()::hasFree);
+        boolean passes(Demand demand, NodeCandidate candidate) {
+            return demand.hostPorts().stream().allMatch(candidate.load()::hasFree);
         }
 
         @Override
-        String reason(Demand demand, NodeCandidate seat) {
+        String reason(Demand demand, NodeCandidate candidate) {
             return demand.hostPorts().stream()
-                    .filter(port -> !seat.load().hasFree(port))
+                    .filter(port -> !candidate.load().hasFree(port))
                     .map(port -> "host-mode port " + port + " is in use")
                     .findFirst()
                     .orElse("");
@@ -140,13 +140,13 @@ enum Filter {
     },
     MAX_REPLICAS("max replicas per node limit exceed", "max replicas per node limit exceed") {
         @Override
-        boolean passes(Demand demand, NodeCandidate seat) {
+        boolean passes(Demand demand, NodeCandidate candidate) {
             int most = demand.placement().maxReplicasPerNode();
-            return most == 0 || seat.serviceTasks() < most;
+            return most == 0 || candidate.serviceTasks() < most;
         }
 
         @Override
-        String reason(Demand demand, NodeCandidate seat) {
+        String reason(Demand demand, NodeCandidate candidate) {
             return "already at the service's limit of " + demand.placement().maxReplicasPerNode()
                     + " (max replicas per node)";
         }
@@ -160,10 +160,10 @@ enum Filter {
         this.many = many;
     }
 
-    abstract boolean passes(Demand demand, NodeCandidate seat);
+    abstract boolean passes(Demand demand, NodeCandidate candidate);
 
     /** Explains why this node was rejected. Called only for a node that does not pass. */
-    abstract String reason(Demand demand, NodeCandidate seat);
+    abstract String reason(Demand demand, NodeCandidate candidate);
 
     /**
      * The summary for a number of rejected nodes in Docker's style, such as {@code 2 nodes not available for new

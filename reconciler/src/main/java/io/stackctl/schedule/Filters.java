@@ -18,26 +18,26 @@ final class Filters {
     private Filters() {}
 
     /** The first filter that rejects the node. */
-    static Optional<Filter> refusing(Demand demand, NodeCandidate seat) {
+    static Optional<Filter> refusing(Demand demand, NodeCandidate candidate) {
         for (var filter : ALL) {
-            if (!filter.passes(demand, seat)) {
+            if (!filter.passes(demand, candidate)) {
                 return Optional.of(filter);
             }
         }
         return Optional.empty();
     }
 
-    static boolean pass(Demand demand, NodeCandidate seat) {
-        return refusing(demand, seat).isEmpty();
+    static boolean pass(Demand demand, NodeCandidate candidate) {
+        return refusing(demand, candidate).isEmpty();
     }
 
     /**
      * Whether the node's current load leaves room for the task. Only these filters change their result as tasks are
      * placed.
      */
-    static boolean hasRoom(Demand demand, NodeCandidate seat) {
+    static boolean hasRoom(Demand demand, NodeCandidate candidate) {
         for (var filter : OF_LOAD) {
-            if (!filter.passes(demand, seat)) {
+            if (!filter.passes(demand, candidate)) {
                 return false;
             }
         }
@@ -47,12 +47,12 @@ final class Filters {
     /** Whether an empty node could run the task. Prepares the load-independent filters once, for use on many nodes. */
     static Predicate<NodeCandidate> suits(Demand demand) {
         var constraints = Constraints.all(demand.placement().constraints());
-        return seat -> Filter.READY.passes(demand, seat)
-                && Filter.ENGINE.passes(demand, seat)
-                && Filter.VERSION.passes(demand, seat)
-                && Filter.PLUGINS.passes(demand, seat)
-                && constraints.test(seat.node())
-                && Filter.PLATFORM.passes(demand, seat);
+        return candidate -> Filter.READY.passes(demand, candidate)
+                && Filter.ENGINE.passes(demand, candidate)
+                && Filter.VERSION.passes(demand, candidate)
+                && Filter.PLUGINS.passes(demand, candidate)
+                && constraints.test(candidate.node())
+                && Filter.PLATFORM.passes(demand, candidate);
     }
 
     static boolean runsOn(Placement placement, Node node) {

@@ -57,10 +57,7 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
         if (serviceTasks != other.serviceTasks) {
             return Integer.compare(serviceTasks, other.serviceTasks);
         }
-        if (load.tasks() != other.load.tasks()) {
-            return Integer.compare(load.tasks(), other.load.tasks());
-        }
-        return Integer.compare(load.index(), other.load.index());
+        return load.compareLoad(other.load);
     }
 
     @Override

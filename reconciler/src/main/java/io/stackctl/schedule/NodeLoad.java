@@ -57,6 +57,11 @@ public final class NodeLoad {
         return tasks;
     }
 
+    /** Orders nodes by their number of tasks, then by ID. */
+    int compareLoad(NodeLoad other) {
+        return tasks != other.tasks ? Integer.compare(tasks, other.tasks) : Integer.compare(index, other.index);
+    }
+
     boolean has(Resources.Reservation wanted) {
         return wanted.nanoCpus() <= Math.max(0, nanoCpus)
                 && wanted.memoryBytes() <= Math.max(0, memoryBytes)

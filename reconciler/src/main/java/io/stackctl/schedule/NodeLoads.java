@@ -131,39 +131,29 @@ public final class NodeLoads {
     }
 
     /** The node as a candidate for tasks of the spec. */
-    Optional<NodeCandidate> seat(NodeId node, SpecKey spec) {
-        var service = service(spec.service());
-        return node(node).map(load -> seat(load, service, service.tasks(load.index()), spec, demand(spec)));
-    }
-
-    private static NodeCandidate seat(
-            NodeLoad node, ServiceLoad service, int serviceTasks, SpecKey spec, Demand demand) {
-        boolean secluded = !demand.encrypted().isEmpty() && !node.node().encrypts();
-        return new NodeCandidate(node, service, serviceTasks, service.failures(spec.version(), node.index()), secluded);
+    Optional<NodeCandidate> candidate(NodeId node, SpecKey spec) {
+        return node(node).map(candidatesFor(spec)::of);
     }
 
     /** All nodes as candidates for tasks of the spec, in ID order. */
-    List<NodeCandidate> seats(SpecKey spec) {
-        var service = service(spec.service());
-        var seats = new ArrayList<NodeCandidate>(nodes.size());
-        var demand = demand(spec);
-        var counts = service.tasksByNode(nodes.size());
-        for (var node : nodes) {
-            seats.add(seat(node, service, counts[node.index()], spec, demand));
-        }
-        return seats;
+    List<NodeCandidate> candidates(SpecKey spec) {
+        return nodes.stream().map(candidatesFor(spec)::of).toList();
     }
 
-    /** Like {@link Filters#suits}, but evaluated once per node for all specs with equal demands. {@code seats} lists all nodes. */
-    Predicate<NodeCandidate> suits(Demand demand, List<NodeCandidate> seats) {
+    ServiceCandidates candidatesFor(SpecKey spec) {
+        return new ServiceCandidates(service(spec.service()), spec.version(), demand(spec));
+    }
+
+    /** Like {@link Filters#suits}, but evaluated once per node for all specs with equal demands. */
+    Predicate<NodeLoad> suits(SpecKey spec, Demand demand) {
         var passing = suitable.computeIfAbsent(demand, _ -> {
-            var found = new BitSet(seats.size());
-            seats.stream()
+            var found = new BitSet(nodes.size());
+            candidates(spec).stream()
                     .filter(Filters.suits(demand))
-                    .forEach(seat -> found.set(seat.load().index()));
+                    .forEach(candidate -> found.set(candidate.load().index()));
             return found;
         });
-        return seat -> passing.get(seat.load().index());
+        return node -> passing.get(node.index());
     }
 
     /** The nodes partitioned by the given labels. */

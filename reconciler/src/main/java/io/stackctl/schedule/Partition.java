@@ -9,15 +9,35 @@ import java.util.function.Function;
 /**
  * The nodes partitioned by label values, with one level per spread preference. Shared by all groups that spread over
  * the same labels.
- *
- * @param label the value that these nodes share for the parent level's label
- * @param parts the subpartitions in label order; empty on the last level
- * @param nodes on the last level, the nodes' indexes in ID order
  */
-record Partition(String label, List<Partition> parts, List<Integer> nodes) {
-    Partition {
-        parts = List.copyOf(parts);
-        nodes = List.copyOf(nodes);
+final class Partition {
+    private final String label;
+    private final List<Partition> parts;
+    private final List<NodeLoad> nodes;
+
+    private Partition(String label, List<Partition> parts, List<NodeLoad> nodes) {
+        this.label = label;
+        this.parts = List.copyOf(parts);
+        this.nodes = new ArrayList<>(nodes);
+    }
+
+    /** The value that these nodes share for the parent level's label. */
+    String label() {
+        return label;
+    }
+
+    /** The subpartitions in label order. Empty on the last level. */
+    List<Partition> parts() {
+        return parts;
+    }
+
+    /**
+     * On the last level, the nodes with the fewest tasks first. Valid until the next call. The order is kept between
+     * groups, because sorting a nearly sorted list takes linear time.
+     */
+    List<NodeLoad> byLoad() {
+        nodes.sort(NodeLoad::compareLoad);
+        return nodes;
     }
 
     /** As in Docker, tasks can be spread only over labels. Other descriptors are ignored. */
@@ -30,8 +50,7 @@ record Partition(String label, List<Partition> parts, List<Integer> nodes) {
 
     private static Partition of(String label, List<NodeLoad> nodes, List<Function<Node, String>> readers, int depth) {
         if (depth == readers.size()) {
-            return new Partition(
-                    label, List.of(), nodes.stream().map(NodeLoad::index).toList());
+            return new Partition(label, List.of(), nodes);
         }
         var byValue = new TreeMap<String, List<NodeLoad>>();
         for (var node : nodes) {

@@ -13,10 +13,10 @@ final class Rejections {
     private Rejections() {}
 
     /** Such as {@code no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks)}. */
-    static String among(Demand demand, Collection<NodeCandidate> seats) {
+    static String among(Demand demand, Collection<NodeCandidate> candidates) {
         var counts = new EnumMap<Filter, Integer>(Filter.class);
-        for (var seat : seats) {
-            Filters.refusing(demand, seat).ifPresent(filter -> counts.merge(filter, 1, Integer::sum));
+        for (var candidate : candidates) {
+            Filters.refusing(demand, candidate).ifPresent(filter -> counts.merge(filter, 1, Integer::sum));
         }
         if (counts.isEmpty()) {
             return "no suitable node";
@@ -27,8 +27,10 @@ final class Rejections {
     }
 
     /** The reason for a task that is bound to one node, without the prefix. Empty if the node accepts the task. */
-    static String of(Demand demand, NodeCandidate seat) {
-        return Filters.refusing(demand, seat).map(filter -> filter.explain(1)).orElse("");
+    static String of(Demand demand, NodeCandidate candidate) {
+        return Filters.refusing(demand, candidate)
+                .map(filter -> filter.explain(1))
+                .orElse("");
     }
 
     /** Filters that rejected the same number of nodes stay in pipeline order. */

@@ -36,12 +36,11 @@ public final class Scheduler {
     /** Places one task on the best of the eligible nodes, and adds it to the loads. Empty if none can take it. */
     public static Optional<NodeId> placeOne(NodeLoads loads, SpecKey spec, Predicate<NodeId> eligible) {
         var demand = loads.demand(spec);
-        Predicate<NodeCandidate> listed =
-                candidate -> eligible.test(candidate.node().id());
         return SpreadBranch.over(
                         loads.partition(demand.placement().preferences()),
-                        loads.seats(spec),
-                        listed.and(Filters.suits(demand)))
+                        loads.candidatesFor(spec),
+                        loads.suits(spec, demand)
+                                .and(load -> eligible.test(load.node().id())))
                 .take(demand)
                 .map(candidate -> candidate.node().id());
     }
@@ -49,9 +48,9 @@ public final class Scheduler {
     /** Explains why a task fits on no node, or not on the given one, in Docker's words. */
     public static String whyNot(NodeLoads loads, SpecKey spec, Optional<NodeId> node) {
         var demand = loads.demand(spec);
-        return node.flatMap(id -> loads.seat(id, spec))
+        return node.flatMap(id -> loads.candidate(id, spec))
                 .map(candidate -> Rejections.of(demand, candidate))
-                .orElseGet(() -> Rejections.among(demand, loads.seats(spec)));
+                .orElseGet(() -> Rejections.among(demand, loads.candidates(spec)));
     }
 
     private static void placeBound(
@@ -60,14 +59,14 @@ public final class Scheduler {
             if (wanted.bound().isEmpty()) {
                 continue;
             }
-            var seat = loads.seat(wanted.bound().get(), group.key());
-            if (seat.isEmpty()) {
+            var candidate = loads.candidate(wanted.bound().get(), group.key());
+            if (candidate.isEmpty()) {
                 reasons.put(wanted.task(), "its node is no longer part of the cluster");
-            } else if (Filters.pass(group.demand(), seat.get())) {
-                seat.get().take(group.demand());
-                nodes.put(wanted.task(), seat.get().node().id());
+            } else if (Filters.pass(group.demand(), candidate.get())) {
+                candidate.get().take(group.demand());
+                nodes.put(wanted.task(), candidate.get().node().id());
             } else {
-                reasons.put(wanted.task(), Rejections.of(group.demand(), seat.get()));
+                reasons.put(wanted.task(), Rejections.of(group.demand(), candidate.get()));
             }
         }
     }
@@ -99,18 +98,18 @@ public final class Scheduler {
         if (free.isEmpty()) {
             return;
         }
-        var seats = loads.seats(group.key());
         var partition = loads.partition(group.demand().placement().preferences());
-        var root = SpreadBranch.over(partition, seats, loads.suits(group.demand(), seats));
+        var root = SpreadBranch.over(
+                partition, loads.candidatesFor(group.key()), loads.suits(group.key(), group.demand()));
         int placed = 0;
-        for (var seat = root.take(group.demand()); seat.isPresent(); seat = root.take(group.demand())) {
-            nodes.put(free.get(placed), seat.get().node().id());
+        for (var candidate = root.take(group.demand()); candidate.isPresent(); candidate = root.take(group.demand())) {
+            nodes.put(free.get(placed), candidate.get().node().id());
             placed++;
             if (placed == free.size()) {
                 return;
             }
         }
-        var reason = Rejections.among(group.demand(), seats);
+        var reason = Rejections.among(group.demand(), loads.candidates(group.key()));
         free.subList(placed, free.size()).forEach(task -> reasons.put(task, reason));
     }
 
@@ -131,10 +130,10 @@ public final class Scheduler {
 
     private static boolean anyPasses(NodeLoads loads, SpecKey spec, Optional<NodeId> bound, Demand demand) {
         if (bound.isPresent()) {
-            return loads.seat(bound.get(), spec)
-                    .map(seat -> Filters.pass(demand, seat))
+            return loads.candidate(bound.get(), spec)
+                    .map(candidate -> Filters.pass(demand, candidate))
                     .orElse(false);
         }
-        return loads.seats(spec).stream().anyMatch(seat -> Filters.pass(demand, seat));
+        return loads.candidates(spec).stream().anyMatch(candidate -> Filters.pass(demand, candidate));
     }
 }

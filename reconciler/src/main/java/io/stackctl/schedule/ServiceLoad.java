@@ -1,27 +1,26 @@
 package io.stackctl.schedule;
 
 import io.stackctl.cluster.SpecVersion;
+import java.util.BitSet;
 import java.util.TreeMap;
 
 /** Counts one service's tasks and recent failures per node. Nodes are identified by their index in ID order. */
 final class ServiceLoad {
     private final TreeMap<Integer, Integer> tasks = new TreeMap<>();
     private final TreeMap<SpecVersion, TreeMap<Integer, Integer>> failures = new TreeMap<>();
+    private final BitSet used = new BitSet();
 
     int tasks(int node) {
-        // Fast path: most services run on few nodes, or on none yet.
-        return tasks.isEmpty() ? 0 : tasks.getOrDefault(node, 0);
+        return hasUsed(node) ? tasks.getOrDefault(node, 0) : 0;
     }
 
-    /** The task counts of all nodes, by index. */
-    int[] tasksByNode(int nodes) {
-        var counts = new int[nodes];
-        tasks.forEach((node, count) -> counts[node] = count);
-        return counts;
+    /** Whether a task or a failure was counted on the node, even if the task has been removed since. */
+    boolean hasUsed(int node) {
+        return used.get(node);
     }
 
     int failures(SpecVersion version, int node) {
-        if (failures.isEmpty()) {
+        if (!hasUsed(node)) {
             return 0;
         }
         var counts = failures.get(version);
@@ -29,10 +28,12 @@ final class ServiceLoad {
     }
 
     void add(int node, int count) {
+        used.set(node);
         tasks.merge(node, count, Integer::sum);
     }
 
     void failed(SpecVersion version, int node, int count) {
+        used.set(node);
         failures.computeIfAbsent(version, _ -> new TreeMap<>()).merge(node, count, Integer::sum);
     }
 }

@@ -1,7 +1,6 @@
 package io.stackctl.schedule;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
@@ -19,49 +18,62 @@ import java.util.function.Predicate;
 final class SpreadBranch implements Comparable<SpreadBranch> {
     private final String label;
     private int tasks;
-    private PriorityQueue<NodeCandidate> seats = new PriorityQueue<>();
+    private final PriorityQueue<NodeCandidate> candidates = new PriorityQueue<>();
     private final PriorityQueue<SpreadBranch> branches = new PriorityQueue<>();
+    private final ServiceCandidates service;
 
-    private SpreadBranch(String label) {
-        this.label = label;
-    }
+    /** The suitable nodes that are new to the service and not in the heap yet, best first. */
+    private final ArrayDeque<NodeLoad> fresh = new ArrayDeque<>();
 
-    /** Builds the tree for a partition of the nodes, omitting candidates that could never run the task. */
-    static SpreadBranch over(Partition partition, List<NodeCandidate> seats, Predicate<NodeCandidate> suits) {
-        var branch = new SpreadBranch(partition.label());
-        var own = new ArrayList<NodeCandidate>(partition.nodes().size());
-        for (int node : partition.nodes()) {
-            var seat = seats.get(node);
-            // Tasks on a lost or drained node are about to move, and must not keep new tasks out of its branch.
-            branch.tasks += seat.serviceTasks() > 0 && seat.node().keepsTasks() ? seat.serviceTasks() : 0;
-            if (suits.test(seat)) {
-                own.add(seat);
+    private SpreadBranch(Partition partition, ServiceCandidates service, Predicate<NodeLoad> suits) {
+        this.label = partition.label();
+        this.service = service;
+        for (var node : partition.byLoad()) {
+            if (!service.isFresh(node)) {
+                add(service.of(node), suits);
+            } else if (suits.test(node)) {
+                fresh.add(node);
             }
         }
-        branch.seats = new PriorityQueue<>(own);
         for (var part : partition.parts()) {
-            var below = over(part, seats, suits);
-            branch.tasks += below.tasks;
-            branch.branches.add(below);
+            var below = new SpreadBranch(part, service, suits);
+            tasks += below.tasks;
+            branches.add(below);
         }
-        return branch;
+    }
+
+    /** Builds the tree for a partition of the nodes, omitting nodes that could never run the task. */
+    static SpreadBranch over(Partition partition, ServiceCandidates service, Predicate<NodeLoad> suits) {
+        return new SpreadBranch(partition, service, suits);
+    }
+
+    private void add(NodeCandidate candidate, Predicate<NodeLoad> suits) {
+        // Tasks on a lost or drained node are about to move, and must not keep new tasks out of its branch.
+        tasks += candidate.serviceTasks() > 0 && candidate.node().keepsTasks() ? candidate.serviceTasks() : 0;
+        if (suits.test(candidate.load())) {
+            candidates.add(candidate);
+        }
     }
 
     /** Places one task on the best remaining candidate. Empty if there is none. */
     Optional<NodeCandidate> take(Demand demand) {
-        var seat = branches.isEmpty() ? takeSeat(demand) : takeBelow(demand);
-        if (seat.isPresent()) {
+        var candidate = branches.isEmpty() ? takeCandidate(demand) : takeBelow(demand);
+        if (candidate.isPresent()) {
             tasks++;
         }
-        return seat;
+        return candidate;
     }
 
-    private Optional<NodeCandidate> takeSeat(Demand demand) {
-        while (!seats.isEmpty()) {
-            var best = seats.remove();
+    private Optional<NodeCandidate> takeCandidate(Demand demand) {
+        while (!candidates.isEmpty() || !fresh.isEmpty()) {
+            // One for each removal, so the best fresh node is always in the heap.
+            if (!fresh.isEmpty()) {
+                candidates.add(service.of(fresh.remove()));
+            }
+            var best = candidates.remove();
             if (Filters.hasRoom(demand, best)) {
                 best.take(demand);
-                seats.add(best);
+                candidates.add(best);
                 return Optional.of(best);
             }
         }
@@ -71,10 +83,10 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
     private Optional<NodeCandidate> takeBelow(Demand demand) {
         while (!branches.isEmpty()) {
             var emptiest = branches.remove();
-            var seat = emptiest.take(demand);
-            if (seat.isPresent()) {
+            var candidate = emptiest.take(demand);
+            if (candidate.isPresent()) {
                 branches.add(emptiest);
-                return seat;
+                return candidate;
             }
         }
         return Optional.empty();

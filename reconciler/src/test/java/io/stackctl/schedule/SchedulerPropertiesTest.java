@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,8 +32,42 @@ class SchedulerPropertiesTest {
         }
     }
 
+    /** The scheduler keeps the order of the nodes between groups, while loads both rise and fall. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void laterGroupsOfATickSeeTheLoadsThatEarlierOnesLeft(long seed) {
+        var random = new Random(seed);
+        for (int i = 0; i < CLUSTERS; i++) {
+            var cluster = new Cluster().with(nodes(random, 40)).withEncrypted("secret");
+            for (int service = 0; service < 8; service++) {
+                cluster.with("s" + service, spec(random));
+            }
+            var loads = cluster.loads();
+            var reference = cluster.loads();
+            for (int round = 0; round < 20; round++) {
+                var service = "s" + random.nextInt(8);
+                var spec = Cluster.key(service, 1);
+                var tasks = IntStream.rangeClosed(0, random.nextInt(12))
+                        .mapToObj(slot -> cluster.wanted(service, 1, new Slot.Replica(slot + 1)))
+                        .toList();
+
+                var placed = Scheduler.place(loads, List.of(Group.of(spec, loads.demand(spec), tasks)))
+                        .nodes();
+
+                assertThat(placed.values()).containsExactlyElementsOf(byLookingAtAll(reference, spec, tasks.size()));
+                tasks.stream()
+                        .filter(task -> placed.containsKey(task.key()) && random.nextInt(3) == 0)
+                        .map(task -> task.on(placed.get(task.key()), Cluster.START))
+                        .forEach(task -> {
+                            loads.remove(task);
+                            reference.remove(task);
+                        });
+            }
+        }
+    }
+
     private static void compare(Random random) {
-        var cluster = new Cluster().with(nodes(random)).withEncrypted("secret");
+        var cluster = new Cluster().with(nodes(random, 6)).withEncrypted("secret");
         var services = List.of("a", "b", "c");
         services.forEach(service -> cluster.with(service, spec(random)));
         for (int round = 0; round < 4; round++) {
@@ -54,19 +89,19 @@ class SchedulerPropertiesTest {
         var demand = loads.demand(spec);
         var chosen = new ArrayList<NodeId>();
         for (int i = 0; i < count; i++) {
-            loads.seats(spec).stream()
-                    .filter(seat -> Filters.pass(demand, seat))
+            loads.candidates(spec).stream()
+                    .filter(candidate -> Filters.pass(demand, candidate))
                     .min((one, other) -> one.compareTo(other))
-                    .ifPresent(seat -> {
-                        seat.take(demand);
-                        chosen.add(seat.node().id());
+                    .ifPresent(candidate -> {
+                        candidate.take(demand);
+                        chosen.add(candidate.node().id());
                     });
         }
         return chosen;
     }
 
-    private static Node[] nodes(Random random) {
-        var nodes = new Node[1 + random.nextInt(6)];
+    private static Node[] nodes(Random random, int most) {
+        var nodes = new Node[1 + random.nextInt(most)];
         for (int i = 0; i < nodes.length; i++) {
             var node = Nodes.sized(
                     Nodes.node("id" + i, "zone=" + random.nextInt(3)),
