@@ -10,10 +10,10 @@ import io.stackctl.cluster.Revision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /*
@@ -28,7 +28,7 @@ public final class NodeLag {
     private static final int NODES_PER_STEP = 1_000;
 
     private final Function<NodeId, Optional<Revision>> applied;
-    private final SortedMap<NodeId, Goal> goals = new TreeMap<>();
+    private final Map<NodeId, Goal> goals = new LinkedHashMap<>();
 
     /**
      * {@code applied} returns the revision that a node has applied to its DNS and load balancers, or empty if it has no

@@ -90,7 +90,7 @@ public record PictureDelta(
                 after,
                 put(before.zones(), after.zones()),
                 before.frontends().equals(after.frontends()) ? Optional.empty() : Optional.of(after.frontends()),
-                ServiceAddressDelta.between(before, after, Comparisons.ANEW),
+                Comparisons.ANEW,
                 Immutable.emptyMap(),
                 FrontendDelta.NONE);
     }
@@ -119,7 +119,7 @@ public record PictureDelta(
                 after,
                 zones,
                 ports.isEmpty() ? Optional.of(after.frontends()) : Optional.empty(),
-                ServiceAddressDelta.between(before, after, comparisons),
+                comparisons,
                 names,
                 ports.orElse(FrontendDelta.NONE));
     }
@@ -129,7 +129,7 @@ public record PictureDelta(
             NodePicture after,
             SortedMap<NetworkId, DnsZone> zones,
             Optional<List<Frontend>> frontends,
-            ServiceAddressDelta services,
+            Comparisons comparisons,
             SortedMap<NetworkId, ZoneDelta> names,
             FrontendDelta ports) {
         var endpoints = new TreeMap<NetworkId, SortedMap<Ipv4Address, String>>();
@@ -154,8 +154,11 @@ public record PictureDelta(
                 frontends,
                 endpoints,
                 gone,
-                before.transit().equals(after.transit()) ? Optional.empty() : after.transit(),
-                services,
+                after.transit()
+                        .filter(now -> before.transit()
+                                .filter(old -> old.equalTo(now, comparisons))
+                                .isEmpty()),
+                ServiceAddressDelta.between(before, after, comparisons),
                 names,
                 ports);
     }

@@ -5,6 +5,7 @@ import io.stackctl.spec.Ipv4Address;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.BiFunction;
 
 /**
  * The routing mesh network over which nodes forward traffic for published ports to each other.
@@ -17,6 +18,8 @@ import java.util.SortedSet;
 public record Transit(Ipv4Address own, int port, int prefix, TransitNodes all, int wireguardPort) {
     public static final int USUAL_PREFIX = 16;
 
+    private static final BiFunction<TransitNodes, TransitNodes, Boolean> EQUAL = TransitNodes::equals;
+
     public Transit(Ipv4Address own, int port, int prefix, TransitNodes all) {
         this(own, port, prefix, all, ClusterSettings.WIREGUARD_PORT);
     }
@@ -28,6 +31,13 @@ public record Transit(Ipv4Address own, int port, int prefix, TransitNodes all, i
 
     public Transit(Ipv4Address own, int port, SortedMap<Ipv4Address, String> nodes) {
         this(own, port, nodes, USUAL_PREFIX, Collections.emptySortedSet());
+    }
+
+    /** Like {@link #equals}, but the lists of all nodes are compared once instead of once for each node. */
+    @SuppressWarnings("ReferenceEquality") // The usual case needs no cache entry.
+    boolean equalTo(Transit other, Comparisons comparisons) {
+        return new Transit(own, port, prefix, other.all, wireguardPort).equals(other)
+                && (all == other.all || comparisons.between(all, other.all, EQUAL));
     }
 
     /** Maps the transit address of every node to the host address that its packets are sent to. */

@@ -3,6 +3,7 @@ package io.stackctl.node.store;
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.stackctl.cluster.NodeId;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A Raft voter: a node and its incarnation. A wiped node returns with a higher incarnation, because a voter must never
@@ -12,8 +13,11 @@ public record Peer(NodeId node, int incarnation) {
     /** jraft requires a port in every peer name. This one has no meaning. */
     private static final int PORT = 1;
 
+    /** Compiled once, because every session looks up the voters whenever it wakes. */
+    private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_-]+");
+
     public Peer {
-        if (incarnation < 1 || !node.value().matches("[A-Za-z0-9_-]+")) {
+        if (incarnation < 1 || !NODE.matcher(node.value()).matches()) {
             throw new IllegalArgumentException("invalid voter name: " + node + " " + incarnation);
         }
     }

@@ -238,7 +238,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
         store.lead();
         loop.awaitLeading(LIMIT);
         join();
-        loop.tell(new Message.RevisionApplied(NODE, state().revision()));
+        loop.tell(new Message.RevisionApplied(NODE, state()::revision));
     }
 
     private void work() {
@@ -262,7 +262,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
         if (!statuses.isEmpty()) {
             loop.tell(new Message.Reported(NODE, statuses, () -> {}));
         }
-        loop.tell(new Message.RevisionApplied(NODE, state.revision()));
+        loop.tell(new Message.RevisionApplied(NODE, state::revision));
     }
 
     private Optional<Phase> next(ClusterState state, Task task) {

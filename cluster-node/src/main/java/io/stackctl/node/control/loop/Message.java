@@ -58,11 +58,7 @@ public sealed interface Message {
      *
      * @param latest read when the message is processed, so that each session needs only one place in the queue
      */
-    record RevisionApplied(NodeId node, Supplier<Revision> latest) implements OfNode {
-        public RevisionApplied(NodeId node, Revision revision) {
-            this(node, () -> revision);
-        }
-    }
+    record RevisionApplied(NodeId node, Supplier<Revision> latest) implements OfNode {}
 
     /** A node's update has waited this long for the leader's processors. */
     record UpdateDelayed(NodeId node, Duration delay) implements OfNode {}
