@@ -255,6 +255,22 @@ class TwoNodesTest {
     }
 
     @Test
+    void aJoinIsRetriedIfABusyManagerResetsTheConnection() throws Exception {
+        try (var busy = new ResettingRelay(address, 2)) {
+            var parameters = new JoinClient.JoinParameters(
+                    "request-busy",
+                    token(Node.Role.WORKER),
+                    NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
+                    "host-b",
+                    ":7946");
+
+            var joined = new JoinClient(loops, InstantSource.system()).join(parameters, List.of(busy.address()));
+
+            assertThat(node(joined.credentials().certificate().node()).role()).isEqualTo(Node.Role.WORKER);
+        }
+    }
+
+    @Test
     void aWrongSecretIsRefusedAndMakesNoNode() {
         var token = JoinToken.of(trust.withSecret(Node.Role.WORKER, JoinToken.newSecret()), Node.Role.WORKER);
         assertThatThrownBy(() -> join(token)).hasMessage("A valid join token is necessary to join this cluster");

@@ -21,14 +21,13 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -63,7 +62,7 @@ final class SimulatedFleet implements AutoCloseable {
     private final Totals totals = new Totals(
             new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet(), new LongAdder());
     private final EventLoops loops = EventLoops.start(2);
-    private final List<SimulatedNode> nodes = new ArrayList<>();
+    private final List<SimulatedNode> nodes = new CopyOnWriteArrayList<>();
     private final Semaphore connecting = new Semaphore(CONNECTING, true);
     private final Path folder;
 
@@ -90,10 +89,15 @@ final class SimulatedFleet implements AutoCloseable {
         var address = PeerAddress.parse(manager).orElseThrow();
         try (var threads = Executors.newFixedThreadPool(JOINS_IN_FLIGHT)) {
             var joins = IntStream.range(0, count)
-                    .<Callable<SimulatedNode>>mapToObj(number -> () -> join(number, parsed, address))
+                    .mapToObj(number -> threads.submit(() -> nodes.add(join(number, parsed, address))))
                     .toList();
-            for (var join : threads.invokeAll(joins)) {
-                nodes.add(join.get());
+            try {
+                for (var join : joins) {
+                    var _ = join.get();
+                }
+            } finally {
+                // After a failure, the remaining joins would only delay the error by minutes.
+                threads.shutdownNow();
             }
         }
         Await.until("every node has a session", LIMIT, () -> nodes.stream().allMatch(node -> node.sessions() > 0));

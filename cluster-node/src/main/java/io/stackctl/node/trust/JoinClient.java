@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.netty.channel.unix.Errors;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.proto.CertificateAuthorityGrpc;
@@ -12,6 +13,7 @@ import io.stackctl.wire.proto.IssueCertificateRequest;
 import io.stackctl.wire.proto.IssuedCertificate;
 import io.stackctl.wire.proto.NodeAvailabilityMessage;
 import io.stackctl.wire.proto.ProblemKind;
+import java.net.SocketException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -66,8 +68,8 @@ public final class JoinClient {
     public record Joined(NodeCredentials credentials, List<PeerAddress> managers, Optional<String> warning) {}
 
     /**
-     * Joins through any manager that responds. Retries for a while if there is no leader, which happens briefly after
-     * another manager joins.
+     * Joins through any manager that responds. Retries for a while if the manager is busy, or if there is no leader,
+     * which happens briefly after another manager joins.
      *
      * @throws TrustException if no manager responds or the request is rejected
      */
@@ -142,7 +144,7 @@ public final class JoinClient {
 
         record Unreachable(TrustException why) implements Answer {}
 
-        /** An election is in progress, as happens briefly after another manager joins. */
+        /** The manager is busy, or an election is in progress, as happens briefly after another manager joins. */
         record Later(TrustException why) implements Answer {}
     }
 
@@ -151,7 +153,8 @@ public final class JoinClient {
         try {
             root = root(manager);
         } catch (StatusRuntimeException failure) {
-            return new Answer.Unreachable(unreachable(manager, failure));
+            var why = unreachable(manager, failure);
+            return wasReset(failure) ? new Answer.Later(why) : new Answer.Unreachable(why);
         }
         wish.token().checkRoot(root.pem);
         if (root.skew.breaksTrust()) {
@@ -174,6 +177,14 @@ public final class JoinClient {
                 default -> throw new TrustException(sentence(failure.getStatus()), failure);
             };
         }
+    }
+
+    /** A busy manager resets the connections that have waited too long in its {@link HandshakeQueue}. */
+    private static boolean wasReset(StatusRuntimeException failure) {
+        var cause = failure.getStatus().getCause();
+        return (cause instanceof Errors.NativeIoException error
+                        && error.expectedErr() == Errors.ERRNO_ECONNRESET_NEGATIVE)
+                || (cause instanceof SocketException && "Connection reset".equals(cause.getMessage()));
     }
 
     private record Root(String pem, ClockSkew skew) {}
