@@ -26,7 +26,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /*
@@ -62,8 +61,7 @@ public final class AgentSession {
     /** The last desired state that was computed, if the node has been sent all of it. */
     private Optional<NodePicture> computed = Optional.empty();
 
-    /** The earliest time to check the next revision, as a {@link System#nanoTime} value. */
-    private long restUntil = System.nanoTime();
+    private final SessionPause pause = new SessionPause();
 
     private long beatAt = System.nanoTime();
 
@@ -270,7 +268,7 @@ public final class AgentSession {
     private void sendPictures() throws InterruptedException {
         while (open()) {
             if (!assignments.hasPieces()) {
-                TimeUnit.NANOSECONDS.sleep(restUntil - System.nanoTime());
+                pause.awaitEnd();
             }
             var pictures = publisher.after(looked, assignments.hasPieces() ? Duration.ZERO : untilNextCheck());
             boolean news = !looked.equals(Revision.ZERO)
@@ -307,9 +305,10 @@ public final class AgentSession {
 
     /** Batches revisions, more so in a large cluster. The rest is short enough to keep sending heartbeats. */
     private void rest(ClusterState state, Duration perNode, Duration least) {
-        long paced = Math.min(
-                perNode.toNanos() * state.nodes().size(), pace.current().toNanos() / 2);
-        restUntil = System.nanoTime() + Math.max(least.toNanos(), paced);
+        pause.start(
+                perNode.multipliedBy(state.nodes().size()),
+                least,
+                pace.current().dividedBy(2));
     }
 
     /** Returns false if the session has ended, which includes the removal of the node. */
