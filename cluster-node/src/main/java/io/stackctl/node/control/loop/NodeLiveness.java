@@ -30,6 +30,9 @@ final class NodeLiveness {
     /** When a probe last reached the daemon of each node. */
     private final Map<NodeId, Instant> reached = new HashMap<>();
 
+    /** When a node last opened its first session of this term. */
+    private Instant lastArrival;
+
     /** The reconciler's view of {@link #seats}. Kept sorted, because it is copied for every turn. */
     private final SortedMap<NodeId, Observed.NodeSight> sights = new TreeMap<>();
 
@@ -62,9 +65,14 @@ final class NodeLiveness {
 
     NodeLiveness(Instant since) {
         this.since = since;
+        this.lastArrival = since;
     }
 
     void joined(NodeId node, long session, Instant now) {
+        var known = seats.get(node);
+        if (known == null || known.session == 0) {
+            lastArrival = now;
+        }
         record(node, new LivenessRecord(session, true, Optional.empty(), Optional.empty(), now, now, Revision.ZERO));
     }
 
@@ -192,7 +200,12 @@ final class NodeLiveness {
             case OPENED ->
                 later(
                         later(silent, goodbye.orElse(silent)),
-                        looking ? heard.plus(NodeLimits.meetLeader(state.nodes().size())) : heard);
+                        looking
+                                ? later(
+                                        heard.plus(NodeLimits.meetLeader(
+                                                state.nodes().size())),
+                                        waveEnd(state))
+                                : heard);
             case REFUSED -> later(heard.plus(usual), later(heard.plus(LoopLimits.DAEMON_GRACE), goodbye.orElse(heard)));
         };
     }
@@ -207,7 +220,17 @@ final class NodeLiveness {
         if (last == null || wave.equals(NodeLimits.MEET_LEADER)) {
             return since;
         }
-        return Collections.min(List.of(last.plus(usual), since.plus(wave)));
+        return Collections.min(List.of(last.plus(usual), waveEnd(state)));
+    }
+
+    /** How long the nodes need to reconnect depends on the leader's speed, so the time grows while they keep arriving. */
+    private Instant waveEnd(ClusterState state) {
+        int nodes = state.nodes().size();
+        return later(
+                since.plus(NodeLimits.meetLeader(nodes)),
+                Collections.min(List.of(
+                        lastArrival.plus(NodeLimits.nextArrival(nodes)),
+                        since.plus(NodeLimits.longestMeetLeader(nodes)))));
     }
 
     /** A node that has not connected to this leader yet may still be searching for it. */

@@ -75,7 +75,7 @@ final class NodeProber implements AutoCloseable {
     private void probe(Node node) {
         int nodes = publisher.state().nodes().size();
         var interval = NodeLimits.heartbeat(nodes);
-        var limit = Collections.max(List.of(Limits.GOODBYE_GRACE, NodeLimits.meetLeader(nodes)));
+        var limit = Collections.max(List.of(Limits.GOODBYE_GRACE, NodeLimits.longestMeetLeader(nodes)));
         PeerAddress.parse(node.status().address())
                 .map(address -> new NodeProbe(node.id(), address, interval, limit, loop, () -> moot(node.id())))
                 .ifPresent(

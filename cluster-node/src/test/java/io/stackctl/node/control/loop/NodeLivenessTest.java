@@ -113,6 +113,25 @@ class NodeLivenessTest {
     }
 
     @Test
+    void aSlowNewLeaderWaitsForAReachableDaemonWhileOtherNodesKeepArriving() {
+        var large = state.with(IntStream.range(1, 500)
+                .mapToObj(number -> node("down" + number, Node.State.DOWN, START))
+                .toList());
+        liveness.probed(NODE, ProbeResult.OPENED, at(1));
+        assertDownAt(large, 30);
+
+        liveness.joined(new NodeId("early"), 1, at(25));
+        assertDownAt(large, 40);
+
+        // A node that keeps losing its session is no sign of progress.
+        liveness.joined(new NodeId("early"), 2, at(35));
+        assertDownAt(large, 40);
+
+        liveness.joined(new NodeId("late"), 3, at(115));
+        assertDownAt(large, 120);
+    }
+
+    @Test
     void aHostThatRefusesANewLeaderHasHalfAMinuteFromTheElection() {
         liveness.probed(NODE, ProbeResult.REFUSED, at(1));
         assertDownAt(state, 30);
