@@ -30,6 +30,7 @@ import io.stackctl.node.trust.NodePort;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
 import io.stackctl.node.trust.TrustException;
+import io.stackctl.node.trust.TrustLimits;
 import io.stackctl.spec.Subnet;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.ControlGrpc;
@@ -256,17 +257,26 @@ class TwoNodesTest {
 
     @Test
     void aJoinIsRetriedIfABusyManagerResetsTheConnection() throws Exception {
-        try (var busy = new ResettingRelay(address, 2)) {
+        var joined = joinAfterResets(2);
+
+        assertThat(node(joined.credentials().certificate().node()).role()).isEqualTo(Node.Role.WORKER);
+    }
+
+    @Test
+    void aJoinGivesUpOnAnAddressThatKeepsResettingTheConnection() {
+        assertThatThrownBy(() -> joinAfterResets(TrustLimits.JOIN_RESETS))
+                .hasMessageStartingWith("cannot reach manager 127.0.0.1:");
+    }
+
+    private JoinClient.Joined joinAfterResets(int resets) throws Exception {
+        try (var relay = new ResettingRelay(address, resets)) {
             var parameters = new JoinClient.JoinParameters(
                     "request-busy",
                     token(Node.Role.WORKER),
                     NodeAvailabilityMessage.NODE_AVAILABILITY_ACTIVE,
                     "host-b",
                     ":7946");
-
-            var joined = new JoinClient(loops, InstantSource.system()).join(parameters, List.of(busy.address()));
-
-            assertThat(node(joined.credentials().certificate().node()).role()).isEqualTo(Node.Role.WORKER);
+            return new JoinClient(loops, InstantSource.system()).join(parameters, List.of(relay.address()));
         }
     }
 

@@ -75,6 +75,7 @@ public final class JoinClient {
      */
     public Joined join(JoinParameters wish, List<PeerAddress> managers) throws TrustException {
         long end = System.nanoTime() + TrustLimits.JOIN_WAIT.toNanos();
+        int resets = 0;
         while (true) {
             switch (round(wish, managers)) {
                 case Answer.Done(var joined) -> {
@@ -84,7 +85,8 @@ public final class JoinClient {
                     throw new TrustException("too many redirects between managers, the last to " + leader);
                 case Answer.Unreachable(var why) -> throw why;
                 case Answer.Later(var why) -> {
-                    if (System.nanoTime() - end >= 0) {
+                    resets += why.getCause() instanceof StatusRuntimeException failure && wasReset(failure) ? 1 : 0;
+                    if (System.nanoTime() - end >= 0 || resets == TrustLimits.JOIN_RESETS) {
                         throw why;
                     }
                     pause(why);

@@ -36,10 +36,13 @@ public final class TrustLimits {
     /** The timeout for one join or certificate renewal call to a manager. */
     public static final Duration TRUST_CALL = Duration.ofSeconds(10);
 
-    /** How long a joining host waits for the managers to elect a leader. */
+    /** How long a joining host waits for a busy manager, or for the managers to elect a leader. */
     public static final Duration JOIN_WAIT = Duration.ofSeconds(30);
 
-    /** The delay between join attempts while there is no leader. */
+    /** The most connection resets in one join. A busy manager takes {@link #DIAL} for each, and a wrong address no time. */
+    public static final int JOIN_RESETS = 10;
+
+    /** The delay between join attempts. */
     public static final Duration JOIN_PAUSE = Duration.ofMillis(200);
 
     /** The maximum number of redirects that a joining host follows. */
