@@ -19,7 +19,7 @@ final class ServiceCandidates {
                 node, service, service.tasks(node.index()), service.failures(version, node.index()), isSecluded(node));
     }
 
-    /** Whether the service has no task, failure or unreachable network there. Such nodes rank by their load alone. */
+    /** Whether the node ranks by its load alone: the service has had no task or failure there, and can use its networks. */
     boolean isFresh(NodeLoad node) {
         return !service.hasUsed(node.index()) && !isSecluded(node);
     }

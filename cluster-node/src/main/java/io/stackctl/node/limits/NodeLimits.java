@@ -1,8 +1,6 @@
 package io.stackctl.node.limits;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 
 /** Limits on node descriptions, and timeouts for silent nodes. */
 public final class NodeLimits {
@@ -31,7 +29,8 @@ public final class NodeLimits {
      */
     public static final Duration MEET_LEADER = Duration.ofSeconds(15);
 
-    private static final Duration RECONNECT_PER_NODE = Duration.ofMillis(60);
+    /** The number of nodes from which timeouts grow. */
+    public static final int LARGE_CLUSTER = 100;
 
     /** Maximum number of nodes in a cluster: the size in the scale benchmark, with room for managers and for replacing nodes. */
     public static final int NODES = 2_500;
@@ -59,15 +58,15 @@ public final class NodeLimits {
 
     /** {@link #MEET_LEADER}, extended above 250 nodes: each node needs a TLS handshake and its complete desired state. */
     public static Duration meetLeader(int nodes) {
-        return atLeast(MEET_LEADER, RECONNECT_PER_NODE.multipliedBy(nodes));
+        return atLeast(MEET_LEADER, Duration.ofMillis(60L * nodes));
     }
 
-    /** How long after the latest node's arrival a new leader expects more. Negligible in a small cluster. */
-    public static Duration nextArrival(int nodes) {
-        return Collections.min(List.of(MEET_LEADER, RECONNECT_PER_NODE.multipliedBy(nodes)));
+    /** How long after a node connects a new leader expects further nodes. Zero in a small cluster. */
+    public static Duration nextConnection(int nodes) {
+        return nodes < LARGE_CLUSTER ? Duration.ZERO : MEET_LEADER;
     }
 
-    /** The most that {@link #meetLeader} grows to while nodes keep arriving. */
+    /** The most that {@link #meetLeader} grows to while nodes keep connecting. */
     public static Duration longestMeetLeader(int nodes) {
         return meetLeader(nodes).multipliedBy(4);
     }

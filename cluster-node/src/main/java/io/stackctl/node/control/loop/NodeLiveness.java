@@ -31,7 +31,7 @@ final class NodeLiveness {
     private final Map<NodeId, Instant> reached = new HashMap<>();
 
     /** When a node last opened its first session of this term. */
-    private Instant lastArrival;
+    private Instant lastConnected;
 
     /** The reconciler's view of {@link #seats}. Kept sorted, because it is copied for every turn. */
     private final SortedMap<NodeId, Observed.NodeSight> sights = new TreeMap<>();
@@ -65,13 +65,13 @@ final class NodeLiveness {
 
     NodeLiveness(Instant since) {
         this.since = since;
-        this.lastArrival = since;
+        this.lastConnected = since;
     }
 
     void joined(NodeId node, long session, Instant now) {
         var known = seats.get(node);
         if (known == null || known.session == 0) {
-            lastArrival = now;
+            lastConnected = now;
         }
         record(node, new LivenessRecord(session, true, Optional.empty(), Optional.empty(), now, now, Revision.ZERO));
     }
@@ -211,25 +211,27 @@ final class NodeLiveness {
     }
 
     /**
-     * While all nodes of a large cluster connect to a new leader, probes time out and new sessions break. A daemon that
-     * was reached recently is then waited for, even if it has had a session or its latest probe failed.
+     * While all nodes of a large cluster connect to a new leader, probes are late and new sessions break. A node is
+     * then waited for until a probe has failed, and none has succeeded recently.
      */
     private Instant reconnectedBy(ClusterState state, Node node, Duration usual) {
-        var wave = NodeLimits.meetLeader(state.nodes().size());
-        var last = reached.get(node.id());
-        if (last == null || wave.equals(NodeLimits.MEET_LEADER)) {
+        if (state.nodes().size() < NodeLimits.LARGE_CLUSTER) {
             return since;
         }
-        return Collections.min(List.of(last.plus(usual), waveEnd(state)));
+        if (seat(node).flatMap(LivenessRecord::probe).orElse(ProbeResult.OPENED) == ProbeResult.OPENED) {
+            return waveEnd(state);
+        }
+        var last = reached.get(node.id());
+        return last == null ? since : Collections.min(List.of(last.plus(usual), waveEnd(state)));
     }
 
-    /** How long the nodes need to reconnect depends on the leader's speed, so the time grows while they keep arriving. */
+    /** How long the nodes need to reconnect depends on the leader's speed, so the time grows while they keep connecting. */
     private Instant waveEnd(ClusterState state) {
         int nodes = state.nodes().size();
         return later(
                 since.plus(NodeLimits.meetLeader(nodes)),
                 Collections.min(List.of(
-                        lastArrival.plus(NodeLimits.nextArrival(nodes)),
+                        lastConnected.plus(NodeLimits.nextConnection(nodes)),
                         since.plus(NodeLimits.longestMeetLeader(nodes)))));
     }
 

@@ -106,6 +106,7 @@ class NodeLivenessTest {
         liveness.joined(NODE, 1, at(40));
         liveness.parted(NODE, 1, Optional.empty(), at(41));
         liveness.probed(NODE, ProbeResult.OPENED, at(60));
+        liveness.probed(NODE, ProbeResult.SILENCE, at(64));
         assertDownAt(large, 80);
 
         liveness.probed(NODE, ProbeResult.OPENED, at(110));
@@ -113,7 +114,7 @@ class NodeLivenessTest {
     }
 
     @Test
-    void aSlowNewLeaderWaitsForAReachableDaemonWhileOtherNodesKeepArriving() {
+    void aSlowNewLeaderWaitsForAReachableDaemonWhileOtherNodesKeepConnecting() {
         var large = state.with(IntStream.range(1, 500)
                 .mapToObj(number -> node("down" + number, Node.State.DOWN, START))
                 .toList());
@@ -129,6 +130,36 @@ class NodeLivenessTest {
 
         liveness.joined(new NodeId("late"), 3, at(115));
         assertDownAt(large, 120);
+    }
+
+    @Test
+    void aBusyNewLeaderDoesNotMarkANodeDownBeforeItHasProbedIt() {
+        var large = state.with(IntStream.range(1, 200)
+                .mapToObj(number -> node("down" + number, Node.State.DOWN, START))
+                .toList());
+        assertDownAt(large, 15);
+
+        liveness.joined(NODE, 1, at(2));
+        liveness.parted(NODE, 1, Optional.empty(), at(3));
+        assertDownAt(large, 17);
+
+        liveness.probed(NODE, ProbeResult.SILENCE, at(4));
+        assertDownAt(large, 8);
+
+        // Once the nodes have reconnected, silence alone is enough.
+        liveness.joined(NODE, 2, at(100));
+        liveness.parted(NODE, 2, Optional.empty(), at(110));
+        assertDownAt(large, 115);
+    }
+
+    @Test
+    void theLeaderOfASmallClusterDoesNotWaitLongerBecauseOtherNodesConnect() {
+        var small = state.with(IntStream.range(1, 99)
+                .mapToObj(number -> node("down" + number, Node.State.DOWN, START))
+                .toList());
+        liveness.probed(NODE, ProbeResult.OPENED, at(1));
+        liveness.joined(new NodeId("other"), 1, at(14));
+        assertDownAt(small, 15);
     }
 
     @Test
@@ -233,6 +264,7 @@ class NodeLivenessTest {
                 .mapToObj(number -> node("n" + number, Node.State.READY, START.minusSeconds(60)))
                 .toList();
         var before = ClusterState.EMPTY.with(many);
+        before.nodes().forEach(node -> liveness.probed(node.id(), ProbeResult.SILENCE, at(2)));
         var first = liveness.changes(before, at(5));
         assertThat(first).hasSize(NodeLimits.CHANGED_PER_TURN);
         assertThat(liveness.changes(before.with(first), at(5))).hasSize(1);
@@ -269,12 +301,14 @@ class NodeLivenessTest {
         var large = state.with(IntStream.range(1, 2_000)
                 .mapToObj(number -> node("other" + number, Node.State.DOWN, START))
                 .toList());
+        liveness.probed(NODE, ProbeResult.SILENCE, at(0.5));
         assertDownAt(large, 20);
         liveness.probed(NODE, ProbeResult.OPENED, at(1));
         assertDownAt(large, 120);
 
         liveness.joined(NODE, 1, at(2));
         liveness.parted(NODE, 1, Optional.empty(), at(10));
+        liveness.probed(NODE, ProbeResult.SILENCE, at(11));
         // Five of the 4 s heartbeats of a cluster of this size.
         assertDownAt(large, 30);
     }
