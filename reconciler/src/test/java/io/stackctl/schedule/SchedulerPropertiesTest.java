@@ -1,5 +1,6 @@
 package io.stackctl.schedule;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Node;
@@ -57,7 +58,7 @@ class SchedulerPropertiesTest {
                 assertThat(placed.values()).containsExactlyElementsOf(byLookingAtAll(reference, spec, tasks.size()));
                 tasks.stream()
                         .filter(task -> placed.containsKey(task.key()) && random.nextInt(3) == 0)
-                        .map(task -> task.on(placed.get(task.key()), Cluster.START))
+                        .map(task -> task.on(requireNonNull(placed.get(task.key())), Cluster.START))
                         .forEach(task -> {
                             loads.remove(task);
                             reference.remove(task);
