@@ -11,7 +11,7 @@ import java.util.Arrays;
  * writes a format only when all managers can read it, and stops at a format newer than it knows.
  */
 public final class LogFormat {
-    private static final int CURRENT = 7;
+    private static final int CURRENT = 8;
 
     /**
      * The highest format that this version reads, which a node announces in its description. Upgrade tests set the

@@ -17,7 +17,7 @@ public final class ReaderFormat {
      * The newest format that this build knows. It duplicates {@link FieldFormats#newest}, because computing that takes
      * longer than many commands run.
      */
-    public static final int NEWEST = 7;
+    public static final int NEWEST = 8;
 
     private static final Metadata.Key<String> KEY =
             Metadata.Key.of("stackctl-reads-format", Metadata.ASCII_STRING_MARSHALLER);
