@@ -172,7 +172,16 @@ final class RevisionPlanner {
     Planned plan(long from, long to) {
         draft.steps.sort(Comparator.comparing(PlanStep::subject));
         return new Planned.Accepted(new StackPlan(
-                draft.spec().name(), "", from, to, draft.steps, List.of(), PlacementPreview.NOTHING, draft.changes));
+                draft.spec().name(),
+                "",
+                from,
+                to,
+                draft.steps,
+                List.of(),
+                PlacementPreview.NOTHING,
+                List.of(),
+                draft.changes,
+                to == from ? List.of() : DataLosses.of(draft)));
     }
 
     /** The networks of the old revision, and networks that have since replaced them under the same name. */

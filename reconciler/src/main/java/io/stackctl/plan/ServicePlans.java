@@ -98,6 +98,16 @@ public final class ServicePlans {
                                         release.revision().number() + 1));
     }
 
+    /** The stored data that the service can no longer reach after an update or a rollback. */
+    public static List<DataLoss> dataLoss(ClusterState before, Outcome.Accepted accepted) {
+        var service = accepted.service();
+        return before.services()
+                .get(service.id())
+                .map(live -> DataLosses.of(
+                        before, live, before.with(accepted.changes()).spec(service)))
+                .orElse(List.of());
+    }
+
     private static Outcome withRelease(Outcome outcome, ManualEdit edit, PlanContext context) {
         return switch (outcome) {
             case Outcome.Refused refused -> refused;

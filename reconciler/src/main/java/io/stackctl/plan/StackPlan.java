@@ -12,6 +12,7 @@ import java.util.List;
  * @param steps one step per object of the stack, ordered by kind (network, secret, config, service), then by name
  * @param warnings the warnings to show to the user
  * @param changes the transaction that applies the plan; empty if there is nothing to do
+ * @param dataLoss the stored data that services can no longer reach afterwards
  */
 public record StackPlan(
         String stack,
@@ -22,7 +23,8 @@ public record StackPlan(
         List<Drift> drift,
         PlacementPreview placement,
         List<String> warnings,
-        List<Change> changes) {
+        List<Change> changes,
+        List<DataLoss> dataLoss) {
     /** The numbers of objects that a plan creates, changes and removes, and of tasks that it restarts. */
     public record Summary(int create, int change, int restartedTasks, int remove) {}
 
@@ -31,6 +33,21 @@ public record StackPlan(
         drift = List.copyOf(drift);
         warnings = List.copyOf(warnings);
         changes = List.copyOf(changes);
+        dataLoss = List.copyOf(dataLoss);
+    }
+
+    /** Creates a plan that loses no data. */
+    public StackPlan(
+            String stack,
+            String id,
+            long from,
+            long to,
+            List<PlanStep> steps,
+            List<Drift> drift,
+            PlacementPreview placement,
+            List<String> warnings,
+            List<Change> changes) {
+        this(stack, id, from, to, steps, drift, placement, warnings, changes, List.of());
     }
 
     /** Creates a plan without warnings. */

@@ -103,7 +103,8 @@ public final class StackPlanner {
                 placement,
                 Stream.concat(warnings(draft, after, placement).stream(), preDeploys.warnings.stream())
                         .toList(),
-                changes);
+                changes,
+                DataLosses.of(draft));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.stackctl.wire;
 
+import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.Drift;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
@@ -9,6 +10,7 @@ import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.plan.Subject;
 import io.stackctl.spec.Rollout;
+import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.DriftMessage;
 import io.stackctl.wire.proto.EffectMessage;
 import io.stackctl.wire.proto.FieldChangeMessage;
@@ -54,6 +56,7 @@ public final class PlanCodec {
                         .setName(volume.name())
                         .addAllNodes(volume.nodes())
                         .addAllNewNodes(volume.newNodes())));
+        plan.dataLoss().forEach(loss -> message.addDataLoss(toMessage(loss)));
         return message.build();
     }
 
@@ -78,7 +81,37 @@ public final class PlanCodec {
                                 message.getVolumesList(),
                                 volume -> new PlacementPreview.Volume(
                                         volume.getName(), volume.getNodesList(), volume.getNewNodesList()))),
-                List.of());
+                List.of(),
+                List.of(),
+                Decoding.each(message.getDataLossList(), PlanCodec::read));
+    }
+
+    public static DataLossMessage toMessage(DataLoss loss) {
+        return DataLossMessage.newBuilder()
+                .setKind(loss.kind().text())
+                .setService(loss.service())
+                .setPath(loss.path())
+                .setVolume(loss.volume())
+                .addAllNodes(loss.nodes())
+                .setCause(loss.cause())
+                .setRecovery(loss.recovery())
+                .build();
+    }
+
+    static DataLoss read(DataLossMessage message) throws DecodeException {
+        for (var kind : DataLoss.Kind.values()) {
+            if (kind.text().equals(message.getKind())) {
+                return new DataLoss(
+                        kind,
+                        message.getService(),
+                        message.getPath(),
+                        message.getVolume(),
+                        message.getNodesList(),
+                        message.getCause(),
+                        message.getRecovery());
+            }
+        }
+        throw DecodeException.fromNewerVersion("the data loss kind " + message.getKind());
     }
 
     private static DriftMessage toMessage(Drift drift) {

@@ -4,9 +4,11 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.Task;
+import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.spec.ServiceSpec;
+import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.NodeMessage;
 import io.stackctl.wire.proto.PlanMessage;
 import io.stackctl.wire.proto.PlanStepMessage;
@@ -44,6 +46,10 @@ public final class ResponseCodec {
     }
 
     public static PlanStep step(PlanStepMessage message) throws DecodeException {
+        return Decoding.checkedValues(message, PlanCodec::read);
+    }
+
+    public static DataLoss dataLoss(DataLossMessage message) throws DecodeException {
         return Decoding.checkedValues(message, PlanCodec::read);
     }
 

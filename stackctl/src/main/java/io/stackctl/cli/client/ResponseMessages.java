@@ -7,6 +7,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.cluster.Task;
+import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.DecodeException;
@@ -89,13 +90,18 @@ public final class ResponseMessages {
     }
 
     static Responses.Deployed deployed(DeployReply reply) throws DecodeException {
+        var losses = new ArrayList<DataLoss>();
+        for (var message : reply.getDataLossList()) {
+            losses.add(ResponseCodec.dataLoss(message));
+        }
         return new Responses.Deployed(
                 new Revision(reply.getRevision()),
                 reply.getStackRevision(),
                 reply.getChanged(),
                 steps(reply.getStepsList()),
                 List.copyOf(reply.getWarningsList()),
-                List.copyOf(reply.getUncheckedList()));
+                List.copyOf(reply.getUncheckedList()),
+                List.copyOf(losses));
     }
 
     static Responses.Preview preview(PlanMessage reply) throws DecodeException {

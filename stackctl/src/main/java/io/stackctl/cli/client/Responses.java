@@ -5,6 +5,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Revision;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.Stack;
+import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.spec.ServiceSpec;
@@ -31,7 +32,8 @@ public final class Responses {
             boolean changed,
             List<PlanStep> steps,
             List<String> warnings,
-            List<String> unchecked) {}
+            List<String> unchecked,
+            List<DataLoss> dataLoss) {}
 
     /** The plan of a deploy. {@code warnings} and {@code unchecked} are as in {@link Deployed}. */
     public record Preview(StackPlan plan, List<String> warnings, List<String> unchecked) {}

@@ -71,6 +71,7 @@ public final class AbortCommand implements Callable<Integer> {
             var revision = open(found);
             var message = "aborted revision " + revision.number();
             var begun = client.rollback(stack, 0, StackInput.author(context), message, allowPending, lock);
+            DataLossText.announce(begun.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }

@@ -176,6 +176,7 @@ public final class DeployCommand implements Callable<Integer> {
         try (var lock = lock(client, printer)) {
             var deployed = deploy(client, question, lock, printer);
             tell(deployed);
+            DataLossText.announce(deployed.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS;
             }

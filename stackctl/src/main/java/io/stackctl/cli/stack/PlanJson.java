@@ -1,6 +1,7 @@
 package io.stackctl.cli.stack;
 
 import io.stackctl.cli.client.Responses.Preview;
+import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.Effect;
 import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.PlanStep;
@@ -37,6 +38,7 @@ final class PlanJson {
                                         .value()))
                 .put("notes", items(notes, Value::of))
                 .put("warnings", items(preview.warnings(), Value::of))
+                .put("data_loss", items(plan.dataLoss(), PlanJson::loss))
                 .put("unchecked", items(preview.unchecked(), Value::of))
                 .put(
                         "volumes",
@@ -101,6 +103,18 @@ final class PlanJson {
                         .put("fields", items(changed, field -> field(field).value()));
         }
         return json.value();
+    }
+
+    private static Value loss(DataLoss loss) {
+        return new PlanJson()
+                .put("kind", Value.of(loss.kind().text()))
+                .put("service", Value.of(loss.service()))
+                .put("path", Value.of(loss.path()))
+                .put("volume", Value.of(loss.volume()))
+                .put("nodes", Value.of(loss.nodes()))
+                .put("cause", Value.of(loss.cause()))
+                .put("recovery", Value.of(loss.recovery()))
+                .value();
     }
 
     private static long replaced(Effect effect) {

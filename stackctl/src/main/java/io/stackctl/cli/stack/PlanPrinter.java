@@ -42,19 +42,26 @@ public final class PlanPrinter {
     /** {@code notes} are messages about the compose files, printed with the other warnings. */
     public static String text(Preview preview, List<String> notes) {
         return new PlanPrinter(preview, notes, UnaryOperator.identity())
-                .print().stream().map(TerminalText::singleLine).collect(Collectors.joining("\n", "", "\n"));
+                .print(DataLossText.section(preview.plan().dataLoss())).stream()
+                        .map(TerminalText::singleLine)
+                        .collect(Collectors.joining("\n", "", "\n"));
     }
 
     /** For a comment on a pull request. Without {@code showValues}, it shows that a free-text field changed but not its content. */
     static String markdown(Preview preview, List<String> notes, boolean showValues) {
         var lines = new PlanPrinter(preview, notes, showValues ? UnaryOperator.identity() : FreeTextFields::hide)
-                .print().stream()
+                .print(List.of()).stream()
                         .map(line -> line.startsWith("~") ? "!" + line.substring(1) : line)
                         .toList();
-        return "### " + preview.plan().stack() + "\n\n" + Markdown.codeBlock("diff", lines);
+        var losses = DataLossText.entries(preview.plan().dataLoss());
+        return "### " + preview.plan().stack() + "\n\n" + Markdown.codeBlock("diff", lines)
+                + (losses.isEmpty()
+                        ? ""
+                        : "\n#### " + DataLossText.HEADING + "\n\n" + Markdown.codeBlock("diff", losses));
     }
 
-    private List<String> print() {
+    /** {@code dataLoss}: the lines that precede the summary. */
+    private List<String> print(List<String> dataLoss) {
         if (plan.to() == plan.from()) {
             lines.add(plan.stack() + "  revision " + plan.from() + ", " + Expectation.unchanged(unchecked));
             kept();
@@ -69,6 +76,7 @@ public final class PlanPrinter {
         lines.addAll(notes);
         volumes();
         placement();
+        lines.addAll(dataLoss);
         var sum = plan.summary();
         lines.add("Plan: %d to create, %d to change (%s), %d to remove.   plan %s"
                 .formatted(

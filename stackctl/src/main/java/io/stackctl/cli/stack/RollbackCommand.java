@@ -74,6 +74,7 @@ public final class RollbackCommand implements Callable<Integer> {
                         "rollback",
                         text -> printer.remark(text, context.clock().instant()))) {
             var begun = client.rollback(stack, to, StackInput.author(context), message, allowPending, lock);
+            DataLossText.announce(begun.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }

@@ -81,4 +81,8 @@ public final class WaitOptions {
     private static ProgressPrinter plain(CommandContext context, String subject) {
         return ProgressPrinters.plain(context.terminal().err(), subject, TimeZone.getDefault());
     }
+
+    public boolean printsJson() {
+        return !quiet && progress == ProgressChoice.JSON;
+    }
 }

@@ -49,6 +49,7 @@ final class DeployReplies {
             reply.addAllWarnings(plan.warnings());
             reply.setChanged(!plan.isEmpty()).setStackRevision(plan.to());
             plan.steps().forEach(step -> reply.addSteps(PlanCodec.toMessage(step)));
+            plan.dataLoss().forEach(loss -> reply.addDataLoss(PlanCodec.toMessage(loss)));
         });
         return reply.build();
     }

@@ -11,6 +11,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecVersion;
 import io.stackctl.node.control.loop.Refusal;
 import io.stackctl.node.control.loop.Request;
+import io.stackctl.plan.DataLoss;
 import io.stackctl.plan.PlanContext;
 import io.stackctl.plan.PlanStep;
 import io.stackctl.plan.ServicePlans;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Requests that create, update and remove individual services. Rules and messages follow Docker. */
 public final class ServiceRequests {
@@ -171,7 +173,10 @@ public final class ServiceRequests {
             case ServicePlans.Outcome.Refused(var reasons) ->
                 new Request.Planned.Refused<>(PlanRefusals.refusal(reasons));
             case ServicePlans.Outcome.Accepted accepted -> {
-                var warnings = ServicePlans.warning(before, accepted).stream().toList();
+                var warnings = Stream.concat(
+                                ServicePlans.warning(before, accepted).stream(),
+                                ServicePlans.dataLoss(before, accepted).stream().map(DataLoss::sentence))
+                        .toList();
                 yield new Request.Planned.Accepted<>(
                         LoginChanges.with(before, accepted.changes(), logins),
                         revision -> new Done(

@@ -1,0 +1,52 @@
+package io.stackctl.plan;
+
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Stored data that a service can no longer reach once a plan is applied.
+ *
+ * @param path where the service has the data now; empty if the service was removed earlier
+ * @param volume the volume that holds the data; empty for an anonymous volume
+ * @param nodes the names of the nodes that have the data; empty for shared storage
+ * @param cause what the plan does to the data, as a clause
+ * @param recovery the command that recovers the data, or that saves discarded data beforehand
+ */
+public record DataLoss(
+        Kind kind, String service, String path, String volume, List<String> nodes, String cause, String recovery) {
+    /** What happens to the data. */
+    public enum Kind {
+        /** It stays in a volume that is no longer mounted at the path. */
+        DETACHED,
+        /** It stays in a mounted volume, below another mount. */
+        HIDDEN,
+        /** It is deleted. */
+        DISCARDED;
+
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public DataLoss {
+        nodes = List.copyOf(nodes);
+    }
+
+    /** Where the data is after the deploy, and how to get it back. */
+    public String remedy() {
+        if (kind == Kind.DISCARDED) {
+            return "the data is deleted; to save it first, run: " + recovery;
+        }
+        return "the data remains in volume " + volume + (nodes.isEmpty() ? "" : " on " + String.join(", ", nodes))
+                + "; to recover it, run: " + recovery;
+    }
+
+    /** The service and its path, in the form that {@code cp} takes. */
+    public String subject() {
+        return path.isEmpty() ? service : service + ":" + path;
+    }
+
+    public String sentence() {
+        return subject() + ": " + cause + "; " + remedy();
+    }
+}

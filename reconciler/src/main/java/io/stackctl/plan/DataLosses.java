@@ -1,0 +1,275 @@
+package io.stackctl.plan;
+
+import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Service;
+import io.stackctl.cluster.Task;
+import io.stackctl.spec.Mode;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeReasons;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the stored data that a plan detaches or hides, by comparing what each mount contains before and after. */
+final class DataLosses {
+    /** Names that are safe in a suggested command. */
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
+
+    private final ClusterState state;
+    private final List<PlannedService> planned;
+    private final String undo;
+    private final List<DataLoss> losses = new ArrayList<>();
+
+    private DataLosses(ClusterState state, List<PlannedService> planned, String undo) {
+        this.state = state;
+        this.planned = planned;
+        this.undo = undo;
+    }
+
+    /** The losses of a deploy or a rollback. */
+    static List<DataLoss> of(PlanDraft draft) {
+        var finder = new DataLosses(
+                draft.state(),
+                draft.planned,
+                "stackctl rollback " + draft.spec().name()
+                        + draft.revision()
+                                .map(revision -> " --to " + revision.number())
+                                .orElse(""));
+        for (var service : draft.planned) {
+            service.before()
+                    .ifPresentOrElse(live -> finder.changed(live, service.spec()), () -> finder.created(service));
+        }
+        draft.steps.stream()
+                .filter(step ->
+                        step instanceof PlanStep.Remove && step.subject().kind() == ObjectKind.SERVICE)
+                .flatMap(step -> Owners.service(draft.state(), step.subject().name()).stream())
+                .forEach(finder::removed);
+        return finder.result();
+    }
+
+    /** The losses of a change to one service. */
+    static List<DataLoss> of(ClusterState state, Service live, ServiceSpec wanted) {
+        var finder = new DataLosses(state, List.of(), "stackctl service rollback " + live.name());
+        finder.changed(live, wanted);
+        return finder.result();
+    }
+
+    private List<DataLoss> result() {
+        return losses.stream().distinct().toList();
+    }
+
+    private void changed(Service live, ServiceSpec wanted) {
+        for (var running : specsInUse(live)) {
+            if (!running.container().equals(wanted.container())) {
+                compare(live, running, wanted);
+            }
+        }
+    }
+
+    /** An unfinished update has tasks with the mounts of an earlier spec. */
+    private List<ServiceSpec> specsInUse(Service live) {
+        return Stream.concat(
+                        Stream.of(live.spec()),
+                        state.tasks()
+                                .of(live.id())
+                                .values()
+                                .filter(Task::staying)
+                                .map(Task::spec))
+                .distinct()
+                .map(state::spec)
+                .toList();
+    }
+
+    private void compare(Service live, ServiceSpec running, ServiceSpec wanted) {
+        var before = MountedData.of(running);
+        // Scaling down keeps the volumes of the highest replicas for later.
+        boolean scales = running.mode() instanceof Mode.Replicated && wanted.mode() instanceof Mode.Replicated;
+        var after = MountedData.of(scales ? wanted.withMode(running.mode()) : wanted);
+        for (var data : before) {
+            if (after.stream().noneMatch(other -> data.sameAt(data.target(), other)) && !nowDisposable(data, wanted)) {
+                detached(live, data, after);
+                continue;
+            }
+            for (var mount : wanted.container().mounts()) {
+                var path = MountedData.clean(mount.target());
+                if (visible(data, path, running)
+                        && after.stream().noneMatch(other -> other.target().equals(path) && data.sameAt(path, other))
+                        && !path.equals(data.target())) {
+                    add(
+                            DataLoss.Kind.HIDDEN,
+                            live,
+                            path,
+                            data,
+                            "a new mount hides any files that volume " + data.volume() + " has there",
+                            Optional.empty());
+                }
+            }
+        }
+    }
+
+    private static boolean nowDisposable(MountedData data, ServiceSpec wanted) {
+        return VolumeWarnings.named(wanted)
+                .anyMatch(volume -> volume.disposable()
+                        && volume.name().equals(Optional.of(data.volume()))
+                        && MountedData.clean(volume.target()).equals(data.target()));
+    }
+
+    /** Whether the spec's containers see the data at the path, and not another mount. */
+    private static boolean visible(MountedData data, String path, ServiceSpec spec) {
+        return data.covers(path)
+                && spec.container().mounts().stream()
+                        .map(MountSpec::target)
+                        .map(MountedData::clean)
+                        .noneMatch(target ->
+                                target.length() > data.target().length() && (path + "/").startsWith(target + "/"));
+    }
+
+    private void detached(Service live, MountedData data, List<MountedData> after) {
+        var moved = after.stream()
+                .filter(other -> other.volume().equals(data.volume()))
+                .findFirst();
+        if (moved.isPresent()) {
+            var cause = moved.get().target().equals(data.target())
+                    ? "another directory of volume " + data.volume() + " is mounted there"
+                    : "volume " + data.volume() + " moves to " + moved.get().target();
+            add(DataLoss.Kind.DETACHED, live, data.target(), data, cause, Optional.empty());
+            return;
+        }
+        var successors = after.stream()
+                .filter(other -> other.target().equals(data.target()))
+                .toList();
+        var successor = successors.stream().findFirst().filter(_ -> successors.size() == 1);
+        if (!successors.isEmpty() || !data.readOnly() || !stillMounted(data.volume())) {
+            var cause = successor
+                    .map(other -> "volume " + other.volume() + " replaces volume " + data.volume())
+                    .orElse("volume " + data.volume() + " is no longer mounted");
+            add(DataLoss.Kind.DETACHED, live, data.target(), data, cause, successor);
+        }
+    }
+
+    /** A new service that mounts the same volume is the old one under another name. */
+    private void removed(Service live) {
+        for (var running : specsInUse(live)) {
+            for (var data : MountedData.of(running)) {
+                var heirs = planned.stream()
+                        .filter(service -> service.before().isEmpty() && mounts(service.spec(), data.volume()))
+                        .toList();
+                if (heirs.size() == 1) {
+                    compare(
+                            live,
+                            onlyVolumesOf(heirs.getFirst().spec(), running),
+                            heirs.getFirst().spec());
+                } else if (!stillMounted(data.volume())) {
+                    var cause =
+                            "the service is removed, and no other service of the stack mounts volume " + data.volume();
+                    add(DataLoss.Kind.DETACHED, live, data.target(), data, cause, Optional.empty());
+                }
+            }
+        }
+    }
+
+    /** Returns the old spec with only the mounts whose volumes the heir has too. */
+    private static ServiceSpec onlyVolumesOf(ServiceSpec heir, ServiceSpec old) {
+        var others = MountedData.of(old).stream()
+                .filter(data -> !mounts(heir, data.volume()))
+                .map(MountedData::target)
+                .toList();
+        return old.withContainer(old.container()
+                .withMounts(old.container().mounts().stream()
+                        .filter(mount -> !others.contains(MountedData.clean(mount.target())))
+                        .toList()));
+    }
+
+    /** After {@code rm}, only the claims show which volumes a service of this name had. */
+    private void created(PlannedService service) {
+        var name = service.spec().name();
+        for (var volume : state.volumes()) {
+            if (volume.claims().keys().anyMatch(claim -> claim.service().equals(name) && claim.slot() == 1)
+                    && !stillMounted(volume.name())) {
+                var data = new MountedData(
+                        "", volume.name(), "", false, !volume.name().contains("_path."));
+                var cause =
+                        "an earlier service of this name used volume " + volume.name() + ", which is not mounted now";
+                add(DataLoss.Kind.DETACHED, name, "", data, volume.nodes(), cause, Optional.empty());
+            }
+        }
+    }
+
+    private boolean stillMounted(String volume) {
+        return planned.stream().anyMatch(service -> mounts(service.spec(), volume));
+    }
+
+    private static boolean mounts(ServiceSpec spec, String volume) {
+        return MountedData.of(spec).stream().anyMatch(data -> data.volume().equals(volume));
+    }
+
+    /** Adds nothing for a volume that no task has used yet. */
+    private void add(
+            DataLoss.Kind kind,
+            Service live,
+            String path,
+            MountedData data,
+            String cause,
+            Optional<MountedData> successor) {
+        var nodes = new TreeSet<NodeId>();
+        state.volumes().get(data.volume()).ifPresent(volume -> nodes.addAll(volume.nodes()));
+        boolean located = !nodes.isEmpty();
+        if (!located) {
+            state.tasks()
+                    .of(live.id())
+                    .values()
+                    .filter(task -> task.status().container().isPresent())
+                    .forEach(task -> task.node().ifPresent(nodes::add));
+        }
+        if (!nodes.isEmpty()) {
+            add(
+                    kind,
+                    live.name(),
+                    path,
+                    data,
+                    located || data.transferable() ? nodes : new TreeSet<>(),
+                    cause,
+                    successor);
+        }
+    }
+
+    private void add(
+            DataLoss.Kind kind,
+            String service,
+            String path,
+            MountedData data,
+            SortedSet<NodeId> nodes,
+            String cause,
+            Optional<MountedData> successor) {
+        var names = nodes.stream()
+                .map(node -> VolumeReasons.name(state, node))
+                .sorted()
+                .toList();
+        losses.add(
+                new DataLoss(kind, service, path, data.volume(), names, cause, recovery(kind, data, names, successor)));
+    }
+
+    private String recovery(DataLoss.Kind kind, MountedData data, List<String> nodes, Optional<MountedData> successor) {
+        if (!isWhole(data) || nodes.size() != 1) {
+            return data.target().isEmpty() ? "stackctl volume inspect " + data.volume() : undo;
+        }
+        boolean written = kind == DataLoss.Kind.HIDDEN || stillMounted(data.volume());
+        var export = "stackctl volume export " + (written ? "--live " : "");
+        return successor
+                .filter(DataLosses::isWhole)
+                .map(next -> export + data.volume() + " | stackctl volume import --replace " + next.volume())
+                .orElse(export + "-o " + data.volume() + ".tar " + data.volume());
+    }
+
+    private static boolean isWhole(MountedData data) {
+        return data.transferable()
+                && data.subpath().isEmpty()
+                && PLAIN.matcher(data.volume()).matches();
+    }
+}

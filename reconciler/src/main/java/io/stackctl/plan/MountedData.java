@@ -1,0 +1,65 @@
+package io.stackctl.plan;
+
+import io.stackctl.spec.DataDirectory;
+import io.stackctl.spec.MountSpec;
+import io.stackctl.spec.ServiceSpec;
+import io.stackctl.volume.VolumeMount;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What a mount contains: a directory of a volume that outlives the service's tasks.
+ *
+ * @param target the mount's path in the container
+ * @param volume the volume's name, with stable placeholders expanded, or the name of a data directory's record
+ * @param subpath the mounted directory of the volume; empty for its root
+ * @param transferable whether {@code volume export} and {@code volume import} work on it
+ */
+record MountedData(String target, String volume, String subpath, boolean readOnly, boolean transferable) {
+    /** Leaves out disposable volumes, and host paths that are not known to hold data. */
+    static List<MountedData> of(ServiceSpec spec) {
+        var found = new ArrayList<MountedData>();
+        for (var mount : spec.container().mounts()) {
+            var alone = spec.withContainer(spec.container().withMounts(List.of(mount)));
+            var target = clean(mount.target());
+            if (mount instanceof MountSpec.Bind bind) {
+                for (var directory : DataDirectory.of(alone)) {
+                    var subpath = clean(bind.source().substring(directory.path().length()));
+                    found.add(new MountedData(target, directory.volume(), subpath, bind.readOnly(), false));
+                }
+            } else if (mount instanceof MountSpec.Volume volume && !volume.disposable()) {
+                var names =
+                        VolumeMount.of(alone).stream().map(VolumeMount::name).toList();
+                var subpath = clean(volume.subpath().orElse(""));
+                for (var name : names.isEmpty() ? volume.name().stream().toList() : names) {
+                    found.add(new MountedData(target, name, subpath, volume.readOnly(), !names.isEmpty()));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Whether the container's path is this mount's target, or is below it. */
+    boolean covers(String path) {
+        return (path + "/").startsWith(target + "/");
+    }
+
+    /** Whether both mounts show the same directory of the same volume at a path that both cover. */
+    boolean sameAt(String path, MountedData other) {
+        return covers(path) && other.covers(path) && volume.equals(other.volume) && at(path).equals(other.at(path));
+    }
+
+    private String at(String path) {
+        return subpath + path.substring(target.length());
+    }
+
+    /** Returns the path with one slash before each name and none after the last, so the root is empty. */
+    static String clean(String path) {
+        return Arrays.stream(path.split("/"))
+                .filter(name -> !name.isEmpty() && !name.equals("."))
+                .map("/"::concat)
+                .collect(Collectors.joining());
+    }
+}
