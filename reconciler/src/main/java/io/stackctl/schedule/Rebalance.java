@@ -7,6 +7,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -69,7 +70,7 @@ public final class Rebalance {
     }
 
     private static Optional<String> volumeOfNode(ServiceSpec spec) {
-        return spec.container().mounts().stream()
+        return AnonymousVolumes.mounts(spec).stream()
                 .filter(MountSpec.Volume.class::isInstance)
                 .map(MountSpec.Volume.class::cast)
                 .filter(volume -> volume.onNodeDisk() && !volume.disposable())

@@ -6,6 +6,7 @@ import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.Task;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -146,7 +147,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
     }
 
     private static boolean hasData(ServiceSpec spec) {
-        return spec.container().mounts().stream()
+        return AnonymousVolumes.mounts(spec).stream()
                         .anyMatch(mount -> mount instanceof MountSpec.Volume volume
                                 && volume.onNodeDisk()
                                 && !volume.readOnly()

@@ -19,7 +19,7 @@ public sealed interface MountSpec {
     record Bind(String source, String target, boolean readOnly, Optional<String> propagation, boolean createSource)
             implements MountSpec {}
 
-    /** A volume of the node's engine. A volume without a name is anonymous and is removed with the container. */
+    /** A volume of the node's engine. A volume without a name is anonymous: it is removed with the container, unless {@link AnonymousVolumes} keeps it. */
     record Volume(
             Optional<String> name,
             String target,

@@ -150,7 +150,9 @@ public record ServiceSpec(
                 && networks.equals(other.networks)
                 && hostPorts().equals(other.hostPorts())
                 && pace.lease().equals(other.pace.lease())
-                && forceUpdate == other.forceUpdate;
+                && forceUpdate == other.forceUpdate
+                && Math.max(AnonymousVolumes.FIRST, AnonymousVolumes.generation(this))
+                        == Math.max(AnonymousVolumes.FIRST, AnonymousVolumes.generation(other));
     }
 
     /** The effective update order. A lease forces stop-first, because two tasks of a slot must never overlap. */
@@ -163,6 +165,10 @@ public record ServiceSpec(
         return ports.stream()
                 .filter(port -> port.mode() == PortSpec.PublishMode.HOST)
                 .toList();
+    }
+
+    ServiceSpec withLabels(SortedMap<String, String> others) {
+        return copy(copy -> copy.labels = others);
     }
 
     public ServiceSpec withContainer(ContainerSpec other) {

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.TaskId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.DataDirectory;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
@@ -31,7 +32,7 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
 
     /** Whether the spec mounts any named, node-local volume or data directory. Cheaper than {@link #of}. */
     public static boolean any(ServiceSpec spec) {
-        for (var mount : spec.container().mounts()) {
+        for (var mount : AnonymousVolumes.mounts(spec)) {
             if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk()) {
                 return true;
             }
@@ -47,7 +48,7 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
     /** The volumes of the slot's tasks, each once and in the order of their names. */
     public static List<VolumeMount> of(ServiceSpec spec, Slot slot) {
         var mounts = new TreeMap<String, VolumeMount>();
-        for (var mount : spec.container().mounts()) {
+        for (var mount : AnonymousVolumes.mounts(spec)) {
             if (mount instanceof MountSpec.Volume volume && volume.onNodeDisk()) {
                 boolean pins = !volume.disposable() && !spec.mode().onEachNode();
                 stableName(volume.name().orElseThrow(), spec, slot)
@@ -96,7 +97,7 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
     }
 
     private static boolean hasPlaceholders(ServiceSpec spec) {
-        return spec.container().mounts().stream()
+        return AnonymousVolumes.mounts(spec).stream()
                 .anyMatch(mount -> mount instanceof MountSpec.Volume volume
                         && volume.name().orElse("").contains("{{"));
     }

@@ -21,6 +21,7 @@ import java.util.SortedMap;
  * @param image the ID of the container's image
  * @param paused whether its processes are frozen; the condition is still {@link Condition#RUNNING}
  * @param addresses its addresses on all networks; absent unless it has a process
+ * @param anonymousVolumes the names of its anonymous volumes, kept or not, by path
  */
 public record ContainerState(
         String container,
@@ -38,7 +39,8 @@ public record ContainerState(
         List<String> networks,
         String image,
         boolean paused,
-        Optional<Set<Ipv4Address>> addresses) {
+        Optional<Set<Ipv4Address>> addresses,
+        SortedMap<String, String> anonymousVolumes) {
     /** A container's lifecycle state. */
     public enum Condition {
         CREATED,
@@ -63,6 +65,7 @@ public record ContainerState(
         labels = Immutable.sorted((Map<String, String>) labels);
         hostPorts = List.copyOf(hostPorts);
         networks = List.copyOf(networks);
+        anonymousVolumes = Immutable.sorted((Map<String, String>) anonymousVolumes);
     }
 
     /** Creates a state without image and addresses. */
@@ -96,7 +99,8 @@ public record ContainerState(
                 networks,
                 "",
                 false,
-                Optional.empty());
+                Optional.empty(),
+                Immutable.emptyMap());
     }
 
     public Optional<String> label(String key) {

@@ -19,6 +19,14 @@ public final class Labels {
     /** Set on a container that has the cluster's socket. The value is the source of the bind mount. */
     public static final String SOCKET_MOUNT = "io.stackctl.socket-mount";
 
+    /** Set on a container with anonymous volumes that are not kept, unless an earlier version created it. */
+    public static final String ANONYMOUS_VOLUMES = "io.stackctl.anonymous-volumes";
+
+    public static final String NEW_VOLUMES = "new";
+
+    /** The container mounts the anonymous volumes of its predecessor by name. */
+    public static final String INHERITED_VOLUMES = "inherited";
+
     private Labels() {}
 
     /** Returns {@code <service>.<slot>.<task>} as Docker does. A global task has the node ID in place of the slot. */

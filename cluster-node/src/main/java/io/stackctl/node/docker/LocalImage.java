@@ -9,10 +9,17 @@ import tools.jackson.databind.JsonNode;
  *
  * @param id the content-addressed image ID
  * @param digests its registry digests, such as {@code sha256:9f...}; empty for a locally built image
+ * @param volumes the paths of its {@code VOLUME} instructions
  */
-public record LocalImage(String id, List<String> digests) {
+public record LocalImage(String id, List<String> digests, List<String> volumes) {
     public LocalImage {
         digests = List.copyOf(digests);
+        volumes = List.copyOf(volumes);
+    }
+
+    /** Creates an image without volumes. */
+    public LocalImage(String id, List<String> digests) {
+        this(id, digests, List.of());
     }
 
     public static LocalImage read(JsonNode json) {
@@ -20,6 +27,9 @@ public record LocalImage(String id, List<String> digests) {
         for (var name : json.path("RepoDigests")) {
             digests.add(name.asString("").substring(name.asString("").indexOf('@') + 1));
         }
-        return new LocalImage(json.path("Id").asString(""), digests);
+        return new LocalImage(
+                json.path("Id").asString(""),
+                digests,
+                List.copyOf(json.path("Config").path("Volumes").propertyNames()));
     }
 }

@@ -2,8 +2,10 @@ package io.stackctl.node.volume;
 
 import io.stackctl.node.docker.EngineVolumes;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -35,6 +37,25 @@ public record VolumeDirectory(Path path) {
     public boolean isEmpty() throws IOException {
         try (var entries = Files.list(path)) {
             return entries.findAny().isEmpty();
+        }
+    }
+
+    /**
+     * Makes this directory that of an empty, unused volume, and leaves an empty one in its place. A running container
+     * keeps writing to the moved directory. Does nothing the second time, which would replace that directory.
+     */
+    public void moveTo(VolumeDirectory target) throws IOException {
+        var marker = path.resolveSibling("stackctl-moved");
+        if (Files.exists(marker)) {
+            return;
+        }
+        Files.move(path, target.path, StandardCopyOption.ATOMIC_MOVE);
+        Files.createFile(marker);
+        Files.createDirectory(path);
+        for (var changed : List.of(target.path, path)) {
+            try (var parent = FileChannel.open(changed.resolveSibling("."))) {
+                parent.force(true);
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import io.stackctl.node.docker.Labels;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.docker.ResolverDefaults;
 import io.stackctl.node.docker.RuntimeFailure;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NetworkAttachment;
@@ -76,7 +77,7 @@ public final class ContainerDefinitions {
 
     private static List<MountSpec> mounts(TaskAssignment task, TaskTemplate template) throws RuntimeFailure {
         var mounts = new ArrayList<MountSpec>();
-        for (var mount : task.spec().container().mounts()) {
+        for (var mount : AnonymousVolumes.mounts(task.spec())) {
             mounts.add(expanded(mount, template));
         }
         return mounts;

@@ -4,6 +4,9 @@ import io.stackctl.cluster.Status;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.ContainerState.Health;
+import io.stackctl.node.docker.Labels;
+import io.stackctl.spec.AnonymousVolumeName;
+import io.stackctl.spec.AnonymousVolumes;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
 import java.util.LinkedHashSet;
@@ -45,7 +48,30 @@ public final class ContainerReader {
                 state.path("Paused").asBoolean(false),
                 state.path("Pid").asLong(0) > 0
                         ? Optional.of(addresses(json.path("NetworkSettings").path("Networks")))
-                        : Optional.empty());
+                        : Optional.empty(),
+                anonymousVolumes(json));
+    }
+
+    /** A volume that the spec names is not anonymous, even if the engine once generated its name. */
+    private static SortedMap<String, String> anonymousVolumes(JsonNode json) {
+        var labels = json.path("Config").path("Labels");
+        var service = labels.path("com.docker.swarm.service.name").asString("");
+        boolean inherited = labels.path(Labels.ANONYMOUS_VOLUMES).asString("").equals(Labels.INHERITED_VOLUMES);
+        var named = json.path("HostConfig")
+                .path("Mounts")
+                .valueStream()
+                .map(mount -> mount.path("Source").asString(""))
+                .toList();
+        var volumes = new TreeMap<String, String>();
+        for (var mount : json.path("Mounts")) {
+            var name = mount.path("Name").asString("");
+            if (AnonymousVolumes.isEngineName(name)
+                    ? inherited || !named.contains(name)
+                    : AnonymousVolumeName.parse(service, name).isPresent()) {
+                volumes.put(AnonymousVolumes.clean(mount.path("Destination").asString("")), name);
+            }
+        }
+        return volumes;
     }
 
     private static Set<Ipv4Address> addresses(JsonNode networks) {

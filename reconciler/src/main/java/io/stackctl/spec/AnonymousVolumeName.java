@@ -1,0 +1,72 @@
+package io.stackctl.spec;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The name of a kept anonymous volume, such as {@code shop_db.1.var.lib.mysql}, or {@code shop_db.1-v2.var.lib.mysql}
+ * after a renewal. It contains the path, because only the name outlives the service. Names are stored: do not change them.
+ *
+ * @param path empty if the path is too long for a name
+ */
+public record AnonymousVolumeName(int generation, Optional<String> path) {
+    /** Leaves room for the service's name in a file name of 255 bytes. */
+    private static final int PATH_LENGTH = 150;
+
+    private static final String SHORTENED = "--x";
+    private static final Pattern AFTER_SERVICE = Pattern.compile("(?:[0-9]+|global)(?:-v([1-9][0-9]{0,7}))?\\.(.+)");
+    private static final Pattern ESCAPES = Pattern.compile("(?:--[0-9a-f]{2})++");
+
+    /** Empty if the volume is not a kept anonymous volume of this service. */
+    public static Optional<AnonymousVolumeName> parse(String service, String volume) {
+        if (!volume.startsWith(service) || !volume.startsWith(".", service.length())) {
+            return Optional.empty();
+        }
+        var name = AFTER_SERVICE.matcher(volume.substring(service.length() + 1));
+        if (!name.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new AnonymousVolumeName(
+                name.group(1) == null ? AnonymousVolumes.FIRST : Integer.parseInt(name.group(1)),
+                Optional.of(name.group(2))
+                        .filter(text -> !text.contains(SHORTENED))
+                        .map(AnonymousVolumeName::decode)));
+    }
+
+    static String template(ServiceSpec spec, int generation, String path) {
+        return spec.name() + (spec.mode().onEachNode() ? ".global" : ".{{.Task.Slot}}")
+                + (generation == AnonymousVolumes.FIRST ? "" : "-v" + generation) + "." + encode(path);
+    }
+
+    /** A slash becomes a dot. Other bytes that a name cannot contain, or that would be ambiguous, become {@code --XX}. */
+    static String encode(String path) {
+        var bytes = path.getBytes(StandardCharsets.UTF_8);
+        var text = new StringBuilder();
+        for (int at = 1; at < bytes.length; at++) {
+            if (bytes[at] == '/') {
+                text.append('.');
+            } else if (isPlain(bytes[at]) || (bytes[at] == '-' && at + 1 < bytes.length && isPlain(bytes[at + 1]))) {
+                text.append((char) bytes[at]);
+            } else {
+                text.append("--").append(HexFormat.of().toHexDigits(bytes[at]));
+            }
+        }
+        // String.hashCode is specified, so the name is the same in every version.
+        return text.length() <= PATH_LENGTH
+                ? text.toString()
+                : text.substring(0, PATH_LENGTH) + SHORTENED + HexFormat.of().toHexDigits(path.hashCode());
+    }
+
+    private static boolean isPlain(byte one) {
+        return (one >= 'a' && one <= 'z') || (one >= 'A' && one <= 'Z') || (one >= '0' && one <= '9') || one == '_';
+    }
+
+    private static String decode(String text) {
+        return ESCAPES.matcher("/" + text.replace('.', '/'))
+                .replaceAll(escapes -> Matcher.quoteReplacement(
+                        new String(HexFormat.of().parseHex(escapes.group().replace("-", "")), StandardCharsets.UTF_8)));
+    }
+}

@@ -1,0 +1,169 @@
+package io.stackctl.spec;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Presents the anonymous volumes of a project's service as named volumes, one for each replica and path. Service labels
+ * hold the state, so that recording it replaces no task and a one-off task does not inherit it.
+ */
+public final class AnonymousVolumes {
+    /** The service label that keeps the volumes. Its value is their generation, which a renewal increases. */
+    public static final String LABEL = "io.stackctl.anonymous-volumes";
+
+    /** The first generation, which takes over the data of the engine's anonymous volumes. */
+    public static final int FIRST = 1;
+
+    /** The most {@code VOLUME}s of a service's images that are kept. */
+    public static final int IMAGE_PATHS = 64;
+
+    /** The prefix of a service label whose value is a {@code VOLUME} of the image, which only a node can find. */
+    private static final String IMAGE_LABEL = "io.stackctl.image-volume.";
+
+    private static final int PATH_LENGTH = 4096;
+    private static final Pattern GENERATION = Pattern.compile("[1-9][0-9]{0,8}");
+    private static final Pattern ENGINE_NAME = Pattern.compile("[0-9a-f]{64}");
+
+    private AnonymousVolumes() {}
+
+    /** Whether the engine generated this volume name. */
+    public static boolean isEngineName(String name) {
+        return ENGINE_NAME.matcher(name).matches();
+    }
+
+    /** 0 if each task gets new volumes. The slots of a job have no data of their own. */
+    public static int generation(ServiceSpec spec) {
+        var text = spec.labels().get(LABEL);
+        return text != null && !spec.mode().job() && GENERATION.matcher(text).matches() ? Integer.parseInt(text) : 0;
+    }
+
+    /** The spec's mounts, with a name for each anonymous volume that is kept, followed by the image's volumes. */
+    public static List<MountSpec> mounts(ServiceSpec spec) {
+        if (generation(spec) == 0) {
+            return spec.container().mounts();
+        }
+        var mounts = new ArrayList<>(spec.container().mounts());
+        for (var path : uncovered(spec, imagePaths(spec))) {
+            mounts.add(new MountSpec.Volume(
+                    Optional.empty(), path, false, false, Optional.empty(), Immutable.emptyMap(), Optional.empty()));
+        }
+        mounts.replaceAll(mount ->
+                mount instanceof MountSpec.Volume volume && volume.name().isEmpty() ? named(spec, volume) : mount);
+        return mounts;
+    }
+
+    /** Returns an equivalent spec that lists the kept volumes as named ones. */
+    public static ServiceSpec resolved(ServiceSpec spec) {
+        if (generation(spec) == 0) {
+            return spec;
+        }
+        var labels = new TreeMap<>(spec.labels());
+        labels.remove(LABEL);
+        return spec.withLabels(labels).withContainer(spec.container().withMounts(mounts(spec)));
+    }
+
+    /** The paths at which the service's anonymous volumes are kept, as far as they are known. */
+    public static SortedSet<String> paths(ServiceSpec spec) {
+        var paths = new TreeSet<String>();
+        if (generation(spec) > 0) {
+            paths.addAll(declared(spec));
+            paths.addAll(uncovered(spec, imagePaths(spec)));
+        }
+        return paths;
+    }
+
+    /** The paths of the anonymous volumes that the spec lists. */
+    public static List<String> declared(ServiceSpec spec) {
+        return spec.container().mounts().stream()
+                .filter(mount -> mount instanceof MountSpec.Volume volume
+                        && volume.name().isEmpty())
+                .map(mount -> clean(mount.target()))
+                .toList();
+    }
+
+    /** Those of an image's paths for which the engine creates a volume. A mount of a parent directory does not prevent that. */
+    public static SortedSet<String> uncovered(ServiceSpec spec, Collection<String> imagePaths) {
+        var container = spec.container();
+        var targets = Stream.concat(
+                        container.mounts().stream().map(MountSpec::target),
+                        Stream.concat(container.configs().stream(), container.secrets().stream())
+                                .map(FileReference::target))
+                .map(AnonymousVolumes::clean)
+                .toList();
+        var paths = new TreeSet<String>();
+        // A target with a placeholder might cover any path.
+        if (targets.stream().noneMatch(target -> target.contains("{{"))) {
+            imagePaths.stream()
+                    .filter(path -> path.startsWith("/") && !path.contains("{{") && path.length() <= PATH_LENGTH)
+                    .map(AnonymousVolumes::clean)
+                    .filter(path -> !path.equals("/") && !targets.contains(path))
+                    .forEach(paths::add);
+        }
+        return paths;
+    }
+
+    /** The recorded {@code VOLUME}s of the service's images, including those that a mount covers now. */
+    public static List<String> imagePaths(ServiceSpec spec) {
+        return spec.labels().entrySet().stream()
+                .filter(label -> label.getKey().startsWith(IMAGE_LABEL))
+                .map(label -> label.getValue())
+                .toList();
+    }
+
+    /** Returns the spec with its volumes kept in this generation, and with exactly these paths of its images. */
+    public static ServiceSpec kept(ServiceSpec spec, int generation, Collection<String> imagePaths) {
+        var labels = new TreeMap<>(spec.labels());
+        labels.keySet().removeIf(key -> key.startsWith(IMAGE_LABEL));
+        labels.put(LABEL, Integer.toString(generation));
+        imagePaths.stream()
+                .distinct()
+                .limit(IMAGE_PATHS)
+                .forEach(path -> labels.put(IMAGE_LABEL + AnonymousVolumeName.encode(path), path));
+        return spec.withLabels(labels);
+    }
+
+    /** Adds paths of the image to a spec whose volumes are kept. Any other spec is returned unchanged. */
+    public static ServiceSpec withImagePaths(ServiceSpec spec, Collection<String> more) {
+        int generation = generation(spec);
+        return generation == 0
+                ? spec
+                : kept(
+                        spec,
+                        generation,
+                        Stream.concat(imagePaths(spec).stream(), more.stream()).toList());
+    }
+
+    /** Returns the path as the engine reports it. */
+    public static String clean(String path) {
+        var parts = new ArrayList<String>();
+        for (var part : path.split("/", -1)) {
+            if (part.equals("..") && !parts.isEmpty()) {
+                parts.removeLast();
+            } else if (!part.isEmpty() && !part.equals(".") && !part.equals("..")) {
+                parts.add(part);
+            }
+        }
+        return parts.stream().collect(Collectors.joining("/", "/", ""));
+    }
+
+    private static MountSpec named(ServiceSpec spec, MountSpec.Volume volume) {
+        var labels = new TreeMap<>(volume.labels());
+        Optional.ofNullable(spec.labels().get(Namespace.LABEL)).ifPresent(stack -> labels.put(Namespace.LABEL, stack));
+        return new MountSpec.Volume(
+                Optional.of(AnonymousVolumeName.template(spec, generation(spec), clean(volume.target()))),
+                volume.target(),
+                volume.readOnly(),
+                volume.noCopy(),
+                volume.subpath(),
+                labels,
+                volume.driver());
+    }
+}
