@@ -14,25 +14,34 @@ install_packages() {
     return 1
   fi
   echo "installing packages for $packages_reason: $*"
-  packages_log=$(mktemp) || return 1
-  if apt_install "$@" >"$packages_log" 2>&1 || { apt-get update -qq >>"$packages_log" 2>&1 && apt_install "$@" >>"$packages_log" 2>&1; }; then
-    rm -f "$packages_log"
+  if apt_install "$@" || { [ -z "$apt_lock" ] && apt_get update -qq && apt_install "$@"; }; then
     return 0
   fi
-  tail -n 20 "$packages_log" >&2
-  rm -f "$packages_log"
+  printf '%s\n' "$apt_output" | tail -n 20 >&2
   echo "apt-get could not install $* (needed by $packages_reason); see the error above" >&2
   return 1
 }
 
 apt_install() {
-  RUNLEVEL=1 DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends "$@"
+  apt_get install -y -q --no-install-recommends "$@"
+}
+
+# apt_get ARGUMENT...: runs apt-get with its output in $apt_output, and waits up to 15 minutes for its locks, which unattended upgrades often
+# hold on a new server. DPkg::Lock::Timeout would not cover the locks of the package lists and the downloads. Sets $apt_lock if it gives up.
+apt_get() {
+  apt_attempts=0
+  until apt_output=$(LC_ALL=C.UTF-8 LANGUAGE= RUNLEVEL=1 DEBIAN_FRONTEND=noninteractive apt-get "$@" 2>&1); do
+    apt_lock=$(printf '%s\n' "$apt_output" | grep -m 1 -o 'Could not get lock.*') && [ "$apt_attempts" -lt 450 ] || return 1
+    [ "$apt_attempts" != 0 ] || echo "waiting up to 15 minutes for another package manager to finish: $apt_lock" >&2
+    apt_attempts=$((apt_attempts + 1))
+    sleep 2
+  done
 }
 
 # package_exists PACKAGE: in the distribution. A machine that never asked for packages has no lists of them yet.
 package_exists() {
   apt-cache show "$1" >/dev/null 2>&1 && return 0
-  ! ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1 && [ "$(id -u)" = 0 ] && apt-get update -qq >/dev/null 2>&1 &&
+  ! ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1 && [ "$(id -u)" = 0 ] && apt_get update -qq &&
     apt-cache show "$1" >/dev/null 2>&1
 }
 
