@@ -158,7 +158,27 @@ joined() {
     grep -q 'already part of' "$machines/$joined_name/join.log" || { cat "$machines/$joined_name/join.log" >&2; return 1; }
 }
 
+# resume_daemons: starts the daemons of existing nodes together, because after a reboot one manager of three has no quorum.
+resume_daemons() {
+  resumed=
+  for name in $(machine_names); do
+    [ -e "$machines/$name/stackctl/node.properties" ] && [ -z "$(machine_daemons "$name")" ] || continue
+    say "starting the daemon on $name"
+    on_machine "$name" sh -c 'setsid stackd --data-dir "$0" </dev/null >>"$0/stackd.log" 2>&1 &' /var/lib/stackctl
+    resumed="$resumed $name"
+  done
+  for name in $resumed; do
+    daemon_deadline=$(($(date +%s) + 120))
+    until on_machine "$name" stackctl info >/dev/null 2>&1; do
+      [ "$(date +%s)" -lt "$daemon_deadline" ] ||
+        { tail -n 15 "$machines/$name/stackctl/stackd.log" >&2; fail "the daemon on $name did not respond within 120 s"; }
+      sleep 0.5
+    done
+  done
+}
+
 form_cluster() {
+  resume_daemons
   say "m1\$ stackctl swarm init --advertise-addr $(machine_address m1)"
   joined m1 stackctl swarm init --advertise-addr "$(machine_address m1)" || fail "the cluster could not be started"
   token=$(on_machine m1 stackctl swarm join-token -q worker) || fail "cannot get the worker join token from m1"
