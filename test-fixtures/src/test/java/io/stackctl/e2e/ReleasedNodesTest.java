@@ -1,0 +1,83 @@
+package io.stackctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.stackctl.fixtures.Await;
+import io.stackctl.fixtures.Commands;
+import io.stackctl.fixtures.lab.Lab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Starts this version on the data directories that released versions wrote, next to an engine that has their volumes.
+ * Each runs on a lab host, because the stored address is a fixed port on the loopback interface.
+ */
+@Tag("cluster")
+class ReleasedNodesTest {
+    private static final Path RELEASED =
+            Path.of("..", "..", "shared", "released").toAbsolutePath().normalize();
+
+    /** Creates the image that the stacks name, and their volumes with a file that holds the volume's name. */
+    private static final String ENGINE = """
+            docker create --name template test/idle:1 sh -c 'mkdir -p /site; echo ok > /site/index.html; exec httpd -f -p 8080 -h /site'
+            docker commit template bb:1
+            docker rm template
+            for volume in shop_data demo_dir.data; do
+              docker volume create --label "com.docker.stack.namespace=${volume%%_*}" $volume
+              echo $volume > "$(docker volume inspect -f '{{.Mountpoint}}' $volume)/marker"
+            done
+            """;
+
+    @ParameterizedTest
+    @CsvSource({"57e800e, shop_web, false", "b0a0f09, shop_db, false", "36f2c95, shop_db, true"})
+    void theStacksAreUnchangedAndTheirServicesFindTheirVolumes(String commit, String service, boolean hasProject)
+            throws IOException {
+        assumeTrue(Files.isDirectory(RELEASED), "../shared/released does not exist");
+        var expected = Files.readString(RELEASED.resolve(commit).resolve("expected.txt"));
+        try (var cluster = new LabCluster(Lab.start(1), 1)) {
+            var node = cluster.member(1);
+            var host = node.host();
+            host.run("export DOCKER_HOST=" + host.engine().address() + "\n" + ENGINE);
+            var data = Files.createDirectory(host.folder().resolve("data"));
+            var archive = RELEASED.resolve(commit).resolve("node.tar.gz");
+            Commands.require(List.of("tar", "-xzf", archive.toString(), "-C", data.toString()));
+            try {
+                node.startDaemon();
+                node.awaitDaemon();
+                cluster.leader();
+
+                assertThat(expected)
+                        .contains("== ls\n" + node.good("ls"), "== export shop\n" + node.good("export", "shop"));
+                assertThat(read(node, service, "/data/marker")).isEqualTo("shop_data\n");
+                assertThat(read(node, "shop_web", "/run/secrets/db_pw").strip()).isEqualTo("second-password");
+                assertThat(node.good("volume", "ls", "--format", "{{.Name}} {{.Status}} {{.Services}}"))
+                        .contains("shop_data current " + service + "\n");
+                if (hasProject) {
+                    assertThat(expected).contains("== export demo\n" + node.good("export", "demo"));
+                    node.good("start", "demo");
+                    assertThat(read(node, "demo_idle", "/data/marker")).isEqualTo("demo_dir.data\n");
+                    assertThat(node.good("exec", "demo_idle", "ls", "/www")).isNotBlank();
+                }
+            } finally {
+                cluster.keepLogs("released-" + commit);
+            }
+        }
+    }
+
+    /** The stored tasks have no containers on this engine, so the node replaces them first. */
+    private static String read(Member node, String service, String path) {
+        return Await.value(
+                        service + " can read " + path,
+                        LabCluster.LIMIT,
+                        () -> Optional.of(node.run("exec", service, "cat", path))
+                                .filter(run -> run.code() == 0))
+                .out();
+    }
+}
