@@ -7,6 +7,7 @@ import io.stackctl.yaml.YamlPath;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -91,7 +92,7 @@ final class Merger {
      * kept.
      */
     Yaml.Mapping extend(Yaml.Mapping base, Yaml.Mapping over) {
-        Yaml.Mapping merged = united(base, over, Merger::attribute);
+        Yaml.Mapping merged = united(base, over, this::attribute);
         if (reading == Reading.PROJECT) {
             merged = withScalarsOf(merged, over, Limits.SCHEMA_DEPTH);
         }
@@ -124,7 +125,7 @@ final class Merger {
             // Compose merges files and base services by the same rules.
             return extend(base, over);
         }
-        Yaml.Mapping merged = united(base, over, Merger::attribute);
+        Yaml.Mapping merged = united(base, over, this::attribute);
         for (KeyedList keyed : KeyedList.values()) {
             Optional<Yaml> list = merged.get(keyed.attribute());
             if (list.isPresent() && base.get(keyed.attribute()).isPresent()) {
@@ -134,7 +135,7 @@ final class Merger {
         return merged;
     }
 
-    private static Yaml attribute(String key, Yaml base, Yaml over) {
+    private Yaml attribute(String key, Yaml base, Yaml over) {
         if (REPLACED.contains(key)) {
             return over;
         }
@@ -180,14 +181,26 @@ final class Merger {
         return sameDriver ? deep(base, over) : over;
     }
 
-    /** A network's aliases and addresses are replaced, not combined. */
-    private static Yaml attachments(Yaml.Mapping base, Yaml.Mapping over) {
+    /** In a stack, a network's aliases are replaced. Compose combines them. */
+    private Yaml attachments(Yaml.Mapping base, Yaml.Mapping over) {
         return united(base, over, (_, below, above) -> {
-            if (below instanceof Yaml.Mapping && above instanceof Yaml.Mapping) {
-                return unite(below, above);
+            if (below instanceof Yaml.Mapping earlier && above instanceof Yaml.Mapping) {
+                return reading == Reading.PROJECT
+                        ? withAliasesOf(earlier, (Yaml.Mapping) unite(below, above))
+                        : unite(below, above);
             }
             return above instanceof Yaml.Mapping || !(below instanceof Yaml.Mapping) ? above : below;
         });
+    }
+
+    private static Yaml withAliasesOf(Yaml.Mapping base, Yaml.Mapping merged) {
+        Map<Object, Yaml> aliases = new LinkedHashMap<>();
+        for (Yaml.Mapping attachment : List.of(base, merged)) {
+            ValueReader.of(attachment)
+                    .items("aliases")
+                    .forEach(alias -> aliases.putIfAbsent(Forms.given(alias), alias));
+        }
+        return aliases.isEmpty() ? merged : Trees.withItems(merged, "aliases", List.copyOf(aliases.values()));
     }
 
     /** Replaces whole entries, including key positions, so that diagnostics point to the winning file. */

@@ -112,7 +112,7 @@ final class ProjectKeyEffects {
                     hook.span(),
                     Code.IGNORED_KEY,
                     "this hook runs before each replica starts, not once for the service",
-                    "add `per_replica: true` if that is safe, or use `x-pre-deploy` to run it once");
+                    "use `x-pre-deploy` if it must run only once");
         }
     }
 

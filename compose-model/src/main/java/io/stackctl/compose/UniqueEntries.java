@@ -18,7 +18,6 @@ final class UniqueEntries {
             "cap_add",
             "cap_drop",
             "depends_on",
-            "devices",
             "dns",
             "dns_opt",
             "dns_search",
@@ -36,6 +35,8 @@ final class UniqueEntries {
             Function<ValueReader, Object> identity = KEYED.get(key);
             if (identity != null) {
                 result = unique(result, key, item -> identity.apply(ValueReader.of((Yaml.Mapping) item)));
+            } else if (key.equals("devices")) {
+                result = unique(result, key, UniqueEntries::device);
             } else if (PLAIN.contains(key)) {
                 result = unique(result, key, Forms::given);
             }
@@ -48,6 +49,13 @@ final class UniqueEntries {
         Map<Object, Yaml> kept = new LinkedHashMap<>();
         items.forEach(item -> kept.put(identity.apply(item), item));
         return kept.size() == items.size() ? service : Trees.withItems(service, key, List.copyOf(kept.values()));
+    }
+
+    private static Object device(Yaml item) {
+        return Forms.print(item)
+                .flatMap(Devices::parse)
+                .<Object>map(device -> device.target())
+                .orElseGet(() -> Forms.given(item));
     }
 
     private static String target(ValueReader use) {

@@ -65,6 +65,18 @@ class ProjectMeaningTest {
     }
 
     @Test
+    void anOverrideAddsAliasesAndReplacesADeviceWithTheSameTarget() {
+        var service = project(
+                        web("networks: {default: {aliases: [a, b]}}, devices: ['/dev/one:/dev/tty0', /dev/null]"),
+                        web("networks: {default: {aliases: [b, c]}}, devices: ['/dev/two:/dev/tty0:r']"))
+                .service("web");
+        assertThat(service.networks().getFirst().aliases()).containsOnlyOnce("a", "b", "c");
+        assertThat(service.container().access().devices())
+                .extracting(device -> device.source())
+                .containsExactlyInAnyOrder("/dev/two", "/dev/null");
+    }
+
+    @Test
     void theStandardFileAndItsOverrideAreFound() {
         var files = MemoryFiles.of(Map.of("docker-compose.yml", "", "docker-compose.override.yml", ""));
         assertThat(ProjectFiles.find(Environment.empty(), files))
