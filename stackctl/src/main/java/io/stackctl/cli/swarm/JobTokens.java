@@ -2,13 +2,14 @@ package io.stackctl.cli.swarm;
 
 import io.stackctl.cli.command.CommandException;
 import io.stackctl.cluster.TrustRule;
+import io.stackctl.wire.web.WebClient;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -20,6 +21,7 @@ final class JobTokens {
     private static final String GITHUB_URL = "ACTIONS_ID_TOKEN_REQUEST_URL";
     private static final String GITHUB_BEARER = "ACTIONS_ID_TOKEN_REQUEST_TOKEN";
     private static final Duration WAIT = Duration.ofSeconds(15);
+    private static final Duration RETRY = Duration.ofSeconds(45);
     private static final int RESPONSE_BYTES = 64 * 1024;
 
     private JobTokens() {}
@@ -42,6 +44,7 @@ final class JobTokens {
         }
         try {
             return request(
+                    new WebClient(environment, WAIT, RETRY, RESPONSE_BYTES),
                     url + (url.contains("?") ? "&" : "?") + "audience="
                             + URLEncoder.encode(audience, StandardCharsets.UTF_8),
                     bearer);
@@ -50,18 +53,10 @@ final class JobTokens {
         }
     }
 
-    private static String request(String url, String bearer) throws IOException {
-        var connection = (HttpURLConnection) URI.create(url).toURL().openConnection();
+    private static String request(WebClient web, String url, String bearer) throws IOException {
         try {
-            connection.setConnectTimeout((int) WAIT.toMillis());
-            connection.setReadTimeout((int) WAIT.toMillis());
-            connection.setInstanceFollowRedirects(false);
-            connection.setRequestProperty("Authorization", "Bearer " + bearer);
-            if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-                throw new IOException("HTTP status " + connection.getResponseCode());
-            }
             var token = JsonMapper.shared()
-                    .readTree(connection.getInputStream().readNBytes(RESPONSE_BYTES))
+                    .readTree(web.get(URI.create(url), Optional.of(bearer)))
                     .path("value");
             if (!token.isString()) {
                 throw new IOException("the response contains no token");
@@ -70,8 +65,6 @@ final class JobTokens {
         } catch (JacksonException | IllegalArgumentException malformed) {
             // These messages can quote a token.
             throw new IOException("the request or its response is malformed", malformed);
-        } finally {
-            connection.disconnect();
         }
     }
 }

@@ -3,16 +3,17 @@ package io.stackctl.node.control.oidc;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.SecurityContext;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jose.util.Resource;
 import io.stackctl.cluster.TrustRule;
+import io.stackctl.wire.web.WebClient;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
 import java.text.ParseException;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
@@ -35,7 +36,10 @@ final class IssuerKeys {
                     .refreshAheadCache(false)
                     .cache(
                             OidcLimits.KEY_CACHE.toMillis(),
-                            OidcLimits.FETCH.multipliedBy(4).toMillis())
+                            OidcLimits.FETCH
+                                    .plus(OidcLimits.RETRY)
+                                    .multipliedBy(2)
+                                    .toMillis())
                     .rateLimited(OidcLimits.REFETCH.toMillis())
                     .build();
         } catch (MalformedURLException impossible) {
@@ -44,11 +48,9 @@ final class IssuerKeys {
     }
 
     private static Resource keys(String issuer, URL discovery) throws IOException {
-        int wait = (int) OidcLimits.FETCH.toMillis();
-        var retriever = new DefaultResourceRetriever(wait, wait, OidcLimits.DOCUMENT_BYTES);
+        var web = new WebClient(System.getenv(), OidcLimits.FETCH, OidcLimits.RETRY, OidcLimits.DOCUMENT_BYTES);
         try {
-            var document =
-                    JSONObjectUtils.parse(retriever.retrieveResource(discovery).getContent());
+            var document = JSONObjectUtils.parse(web.get(URI.create(discovery.toString()), Optional.empty()));
             var keys = JSONObjectUtils.getString(document, "jwks_uri");
             if (!issuer.equals(JSONObjectUtils.getString(document, "issuer"))) {
                 throw new IOException("its discovery document names another issuer");
@@ -59,7 +61,7 @@ final class IssuerKeys {
                     || !URI.create(keys).getScheme().equals(discovery.getProtocol())) {
                 throw new IOException("its discovery document has no https:// jwks_uri");
             }
-            return retriever.retrieveResource(URI.create(keys).toURL());
+            return new Resource(web.get(URI.create(keys), Optional.empty()), "application/json");
         } catch (ParseException malformed) {
             throw new IOException("its discovery document is not valid JSON", malformed);
         }

@@ -23,6 +23,9 @@ final class OidcLimits {
     /** For connecting to an issuer, and for each read. */
     static final Duration FETCH = Duration.ofSeconds(4);
 
+    /** How long a failed fetch of one document is retried. Two documents must fit in {@link #FORWARD}. */
+    static final Duration RETRY = Duration.ofSeconds(5);
+
     static final int DOCUMENT_BYTES = 256 * 1024;
     /** How long a key that the issuer has withdrawn may still be accepted. */
     static final Duration KEY_CACHE = Duration.ofMinutes(5);

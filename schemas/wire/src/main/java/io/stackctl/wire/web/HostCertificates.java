@@ -1,0 +1,94 @@
+package io.stackctl.wire.web;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/** Adds the host's CA certificates to those of the bundled Java runtime, which {@code update-ca-certificates} does not reach. */
+final class HostCertificates {
+    /** The bundles of Debian and Alpine, RHEL, SUSE, and macOS. */
+    static final List<Path> BUNDLES = List.of(
+            Path.of("/etc/ssl/certs/ca-certificates.crt"),
+            Path.of("/etc/pki/tls/certs/ca-bundle.crt"),
+            Path.of("/etc/ssl/ca-bundle.pem"),
+            Path.of("/etc/ssl/cert.pem"));
+
+    private static final String VARIABLE = "SSL_CERT_FILE";
+    private static final int BUNDLE_BYTES = 8 * 1024 * 1024;
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
+
+    private HostCertificates() {}
+
+    /** Reads the file that {@code SSL_CERT_FILE} names, or else the first of the bundles that exists. */
+    static SSLSocketFactory sockets(Map<String, String> environment, List<Path> bundles) throws IOException {
+        try {
+            var trusted = new ArrayList<>(ofHost(environment.getOrDefault(VARIABLE, ""), bundles));
+            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init((KeyStore) null);
+            for (var manager : factory.getTrustManagers()) {
+                if (manager instanceof X509TrustManager runtime) {
+                    trusted.addAll(List.of(runtime.getAcceptedIssuers()));
+                }
+            }
+            var store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (int index = 0; index < trusted.size(); index++) {
+                store.setCertificateEntry(Integer.toString(index), trusted.get(index));
+            }
+            factory.init(store);
+            var context = SSLContext.getInstance("TLS");
+            context.init(null, factory.getTrustManagers(), null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException failure) {
+            throw new IOException("cannot load the CA certificates: " + failure.getMessage(), failure);
+        }
+    }
+
+    private static List<Certificate> ofHost(String named, List<Path> bundles) throws IOException, CertificateException {
+        if (named.isEmpty()) {
+            var bundle = bundles.stream().filter(HostCertificates::isReadable).findFirst();
+            return bundle.isPresent() ? read(bundle.get()) : List.of();
+        }
+        var found = isReadable(Path.of(named)) ? read(Path.of(named)) : List.<Certificate>of();
+        if (found.isEmpty()) {
+            throw new IOException("$" + VARIABLE + " must name a readable file of PEM certificates: " + named);
+        }
+        return found;
+    }
+
+    private static boolean isReadable(Path file) {
+        return Files.isRegularFile(file) && Files.isReadable(file);
+    }
+
+    private static List<Certificate> read(Path file) throws IOException, CertificateException {
+        var factory = CertificateFactory.getInstance("X.509");
+        var found = new ArrayList<Certificate>();
+        try (var input = Files.newInputStream(file)) {
+            var blocks = BLOCK.matcher(new String(input.readNBytes(BUNDLE_BYTES), StandardCharsets.ISO_8859_1));
+            while (blocks.find()) {
+                try {
+                    found.add(factory.generateCertificate(
+                            new ByteArrayInputStream(blocks.group().getBytes(StandardCharsets.ISO_8859_1))));
+                } catch (CertificateException _) {
+                    // A certificate that Java cannot parse must not disable the others.
+                }
+            }
+        }
+        return found;
+    }
+}
